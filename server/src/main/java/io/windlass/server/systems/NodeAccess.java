@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.IdentityProvider;
+import io.windlass.edge.access.JwtSettings;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.NodeUserRoutes;
 import io.windlass.features.keys.KeysFeature;
@@ -45,11 +46,13 @@ public final class NodeAccess {
                 .toList();
         out.service()
                 .offer(new NodeUserRoutes(
+                        out.vertx(),
                         new NodeCalls(systems, out.service()),
                         systems.stream()
                                 .filter(UserDataFeature.class::isInstance)
                                 .flatMap(one -> ((UserDataFeature<?>) one).userRoutes().stream())
-                                .toList()));
+                                .toList(),
+                        config.jwt().map(JwtSettings::tenant)));
         callers.refused().register(registry);
     }
 

@@ -265,7 +265,8 @@ class AccessIT {
         assertEquals(ENDED, socket.closed.join());
         other.get("/v1/hotels").expect(200);
         node.token(node.owner(), "user=cy").get("/v1/hotels").expect(200);
-        Await.untilAsserted(() -> jwtOf("cy").get("/v1/hotels").expect(200));
+        jwtOf("cy").post("/v1/users/cy/erase", "{}").expect(200);
+        jwtOf("cy").get("/v1/hotels").expect(200);
     }
 
     private static Client jwtOf(String user) {

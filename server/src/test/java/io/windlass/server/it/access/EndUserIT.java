@@ -73,7 +73,7 @@ class EndUserIT {
                 "own-name", "own-friend200", "own-foe", ",12.345", "own-run", "own-nick", "own-cafe", "own-guest");
         assertEquals(own, own.stream().filter(export(phone, user)::contains).toList());
 
-        phone.post(user + "/erase", "{}").expect(403);
+        node.key(0, "read", "write").post(user + "/erase", "{}").expect(403);
         send("POST " + user + "/erase", "{}");
 
         phone.get(user).expect(401);
@@ -228,7 +228,7 @@ class EndUserIT {
                 .at("/reservation_id");
     }
 
-    private static String export(Client client, String user) {
+    static String export(Client client, String user) {
         StringBuilder all = new StringBuilder();
         String part = "0.";
         while (!part.equals("null")) {

@@ -153,6 +153,9 @@ class EveryRouteIT {
     @Test
     void theTokenOfAnotherUserReachesOnlyWhatIsOpenToEveryUser() {
         Client user = node.token(node.key(2, "read", "write"), "user=zz");
+        node.key(2, "operate")
+                .put("/v1/places/settings", "{\"businesses_per_user\":0}")
+                .expect(200);
 
         assertEquals(
                 List.of(

@@ -24,6 +24,15 @@ final class Expiry {
         }
     }
 
+    /** An {@link ExpirySet} that the friendship outlasts. A leader of format 4 would not hide the user. */
+    @Message(value = 0x04A1, format = 5)
+    record OwnExpirySet(Share cause, Expiries.Sides sides) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            state.put(cause.wish().pair(), sides, false);
+        }
+    }
+
     /** A {@link CopyFriendship} of a friendship that has expiries. */
     @Message(value = 0x0409, format = 3)
     record CopyExpiries(CopyFriendship copy, Expiries.Sides sides) implements FriendsCommand {
@@ -60,7 +69,7 @@ final class Expiry {
         }
     }
 
-    /** One user's precision is off, and that user follows the friend's expiry. */
+    /** One user's precision is off, and that user has no expiry any more. */
     @Message(value = 0x048B, format = 3)
     record SharingExpired(ExpireSharing cause, boolean isFirst) implements FriendsEvent {
         @Override

@@ -73,6 +73,11 @@ record FriendDocument(
             @Property("The state afterwards.") Relation state)
             implements RecordDocument {}
 
+    /** Whether the other user has agreed to the friendship, so that this one may read the other's name. */
+    boolean showsName() {
+        return state == Relation.FRIENDS || invitedBy.equals(Optional.of(friendId));
+    }
+
     FriendState withoutTerms() {
         return new FriendState(userId, friendId, state);
     }

@@ -11,6 +11,7 @@ sealed interface FriendsCommand extends RecordCommand<Friends>
                 Relate,
                 Relate.CopyLink,
                 Unfriend,
+                Unfriend.RemoveFriend,
                 CopyFriendship,
                 ConfirmFriendship,
                 ForgetFriendship,

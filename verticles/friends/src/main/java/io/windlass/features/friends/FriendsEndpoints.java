@@ -43,7 +43,7 @@ final class FriendsEndpoints {
             ListUsers.ENDPOINT,
             CountUsers.endpoint(),
             RecordEndpoint.get(402, USER, Endpoint.Scope.READ, "Reads a user's profile")
-                    .asks(FindUser.class, UserProfile.class),
+                    .reads(FindUser.class, RecordEndpoint.result(UserProfile.class), FindUser::asking),
             CONDITIONS.guard(withTerms(
                     RecordEndpoint.put(
                             403,
@@ -64,9 +64,13 @@ final class FriendsEndpoints {
                             FindFriend.class,
                             form -> new Verb.Submit<Friends>(
                                     RecordEndpoint.result(FindFriend.class),
-                                    request -> form.read(request).intent(Unfriend::new))),
+                                    request -> form.read(request)
+                                            .intent(request.writes(5) ? Unfriend.RemoveFriend::new : Unfriend::new))),
             RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
-                    .asks(ListFriends.class, ListFriends.Page.class),
+                    .reads(
+                            ListFriends.class,
+                            RecordEndpoint.result(ListFriends.Page.class),
+                            (list, request) -> Read.good(list.asking(request))),
             Preconditions.withIfMatch(RecordEndpoint.delete(
                             411, USER, Endpoint.Scope.WRITE, "Deletes a user's profile, friendships and locations")
                     .runs(
@@ -91,14 +95,6 @@ final class FriendsEndpoints {
                     value = "The time when the user stops sharing; null for never.",
                     example = "2027-03-01T00:00:00.000000000Z")
             Optional<Long> expiresAtNanos) {}
-
-    /** Reads a user's profile. */
-    record FindUser(UserId id) implements Question<Friends> {
-        @Override
-        public Finding<Friends> ask(Friends committed, Moment now) {
-            return Finding.found(committed.user(id), FriendsRejection.USER_NOT_FOUND);
-        }
-    }
 
     /** Reads one friendship of a user. */
     record FindFriend(

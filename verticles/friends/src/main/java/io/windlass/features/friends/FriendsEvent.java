@@ -18,6 +18,7 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
                 LocationsErased,
                 ForgetErasure.ErasureForgotten,
                 Expiry.ExpirySet,
+                Expiry.OwnExpirySet,
                 Expiry.ExpiriesCopied,
                 Expiry.SharingExpired,
                 UserDeletion.UserDeleted,

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.ErrandFeature;
@@ -81,7 +82,8 @@ public final class FriendsFeature
     @Override
     public AccessRules access() {
         return AccessRules.of(name())
-                .forUser("user_id", 401, 402, 403, 404, 407, 408, 409, 410, 411, 412, 417, 421, 425, 429, 433, 437)
+                .forUser("user_id", 401, 403, 404, 407, 408, 409, 410, 411, 412, 417, 421, 425, 429, 433, 437)
+                .forUser(AccessRules.ANY_USER, 402)
                 .forUser("user", 405)
                 .forUser("locations", 406);
     }
@@ -93,7 +95,7 @@ public final class FriendsFeature
                 "GET /v1/users/{}/friends",
                 "GET /v1/users/{}/friends?state=blocked",
                 "GET /v1/users/{}/locations",
-                "DELETE /v1/users/{}");
+                UserRoutes.DELETION);
     }
 
     @Override

@@ -91,6 +91,13 @@ final class LiveDesk implements SignalDesk {
         return session;
     }
 
+    /** Subscribes a session to its user's invitations. */
+    void watchInvitations(LiveSession session) {
+        session.followInvitations();
+        LiveSession.User user = session.user();
+        out.to(user.home(partitions)).u8(Signal.WATCH).u32(session.number()).u128(user.key());
+    }
+
     /** Looks up a user's nearby friends once and passes the result to {@code onAnswer}. */
     void ask(int tenant, String name, double radiusMetres, long nowNanos, Consumer<Answer> onAnswer) {
         NearbyQuestion question = new NearbyQuestion(nowNanos + ANSWER_NANOS, onAnswer);
@@ -162,8 +169,10 @@ final class LiveDesk implements SignalDesk {
     @Override
     public void take(int partition, Source signals, long nowNanos) {
         while (signals.remaining() > 0) {
-            switch (signals.u8()) {
+            int kind = signals.u8();
+            switch (kind) {
                 case Signal.SEEN -> seen(partition, signals);
+                case Signal.INVITED, Signal.UNINVITED, Signal.ACCEPTED -> invitation(kind, signals);
                 case Signal.HIDDEN -> hidden(signals);
                 case Signal.CIRCLE -> circle(partition, signals);
                 default -> {
@@ -193,6 +202,7 @@ final class LiveDesk implements SignalDesk {
                 join(session, partition);
             }
             if (session.user().home(partitions) == partition) {
+                session.invitations().ifPresent(any -> watchInvitations(session));
                 session.self().ifPresent(self -> tell(Signal.REPEATED, session.number(), session.user(), self, 0));
             }
         });
@@ -207,6 +217,7 @@ final class LiveDesk implements SignalDesk {
             roundLeft--;
             LiveSession session = due.remove();
             session.leaveQueue();
+            session.invitations().ifPresent(InvitationNews::push);
             if (session.isDue(nowNanos, rules.pauseNanos())) {
                 session.push(nowNanos);
             } else if (session.hasNews() && session.beginToWait()) {
@@ -269,6 +280,15 @@ final class LiveDesk implements SignalDesk {
                 check(session, sighting.timeNanos());
                 queue(session);
             }
+        }
+    }
+
+    private void invitation(int kind, Source signals) {
+        LiveSession session = sessions.find(signals.u32());
+        String user = signals.text();
+        if (session != null) {
+            session.invitations().ifPresent(news -> news.take(kind, user));
+            queue(session);
         }
     }
 

@@ -49,6 +49,7 @@ final class LiveSession {
     private Centre here = new Centre(NOWHERE);
 
     private Optional<SubscribedArea> reach = Optional.empty();
+    private Optional<InvitationNews> invitations = Optional.empty();
     private int round;
     private boolean hasSnapshot;
     private long snapshotNanos;
@@ -85,6 +86,15 @@ final class LiveSession {
 
     User user() {
         return user;
+    }
+
+    /** Empty unless the session follows its user's invitations. */
+    Optional<InvitationNews> invitations() {
+        return invitations;
+    }
+
+    void followInvitations() {
+        invitations = Optional.of(new InvitationNews(client));
     }
 
     /** The user's last sighting. */
@@ -256,6 +266,7 @@ final class LiveSession {
 
     /** Discards pending messages after the client has disconnected. */
     void end() {
+        invitations = Optional.empty();
         self = Optional.empty();
         changed.clear();
     }

@@ -19,7 +19,14 @@ record LiveSignals(LiveRules rules, Trails trails, Positions positions, Location
                 shown -> committed
                         .user(shown)
                         .filter(user -> user.home(partitions, committed.forks.wholeFrom()) == partition));
-        return new PositionView(committed.graph(), committed, trails, exchange, memory, rules.inactiveNanos());
+        return new PositionView(
+                committed.graph(),
+                committed,
+                new InvitationView(committed),
+                trails,
+                exchange,
+                memory,
+                rules.inactiveNanos());
     }
 
     @Override

@@ -77,17 +77,25 @@ final class LocationEndpoints {
                         List.of(
                                 Result.of(Result.Member.of("op", Shapes.text("snapshot")), FRIENDS),
                                 new Result(moved),
-                                left),
+                                left,
+                                invitation("invited"),
+                                invitation("accepted")),
                         LocationEndpoints::open));
+    }
+
+    private static Result invitation(String op) {
+        return Result.of(Result.Member.of("op", Shapes.text(op)), Result.Member.of("user", Shapes.text("u2")));
     }
 
     private static Conversation open(SignalDesk desk, Request request, LiveClient client) {
         LiveDesk live = (LiveDesk) desk;
         String user = request.get(FriendsFields.WHO);
+        LiveSession session = live.open(request.tenant(), user, metres(request), client);
+        if (request.writes(5)) {
+            live.watchInvitations(session);
+        }
         return new LiveConversation(
-                live,
-                live.open(request.tenant(), user, metres(request), client),
-                request.principal().may(FriendsFeature.NAME, Endpoint.Scope.WRITE, user));
+                live, session, request.principal().may(FriendsFeature.NAME, Endpoint.Scope.WRITE, user));
     }
 
     private static double metres(Request request) {

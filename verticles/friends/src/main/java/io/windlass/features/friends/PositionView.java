@@ -38,6 +38,7 @@ final class PositionView implements SignalView {
 
     private final Circles circles;
     private final DeletedUser.Source deletions;
+    private final InvitationView invitations;
     private final Trails trails;
     private final PositionExchange exchange;
     private final LocationMemory memory;
@@ -72,12 +73,14 @@ final class PositionView implements SignalView {
     PositionView(
             Circles circles,
             DeletedUser.Source deletions,
+            InvitationView invitations,
             Trails trails,
             PositionExchange exchange,
             LocationMemory memory,
             long freshNanos) {
         this.circles = circles;
         this.deletions = deletions;
+        this.invitations = invitations;
         this.trails = trails;
         this.exchange = exchange;
         this.memory = memory;
@@ -92,7 +95,11 @@ final class PositionView implements SignalView {
             int client = signals.u32();
             switch (kind) {
                 case Signal.JOIN -> join(from, client, signals, nowNanos, out);
-                case Signal.LEAVE -> listeners.remove(from, client);
+                case Signal.WATCH -> invitations.watch(from, client, signals.u128(), out);
+                case Signal.LEAVE -> {
+                    listeners.remove(from, client);
+                    invitations.leave(from, client);
+                }
                 default -> seen(from, client, kind != Signal.REPEATED, signals, nowNanos, out);
             }
         }
@@ -100,6 +107,7 @@ final class PositionView implements SignalView {
 
     @Override
     public void turn(long nowNanos, Outbox<DeskAddress> out) {
+        invitations.turn(out);
         exchange.turn(this::isWanted, (user, sighting) -> told(user, sighting, nowNanos, out));
         changed.forEach(pair -> compare(pair, nowNanos, out));
         changed.clear();
@@ -155,12 +163,14 @@ final class PositionView implements SignalView {
     @Override
     public void forget(DeskAddress desk) {
         listeners.remove(desk);
+        invitations.forget(desk);
     }
 
     @Override
     public void end() {
         circles.whenChanged((user, friend) -> {});
         exchange.end();
+        invitations.end();
         seen.values().forEach(memory::remove);
         seen.clear();
     }

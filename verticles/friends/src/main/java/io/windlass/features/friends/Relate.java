@@ -103,7 +103,7 @@ record Relate(Move move, Share terms) implements FriendsCommand, Edit<Friends> {
         }
         return isKept || (before == Link.NONE && after == Link.FRIENDS)
                 ? terms.decide(state, moment)
-                : terms.logged(state, terms.befriended(state, move == Move.PUT && before == Link.NONE, moment))
+                : terms.logged(state, move == Move.PUT && before == Link.NONE, moment)
                         .behind(new LinkSet(this, after));
     }
 

@@ -31,23 +31,32 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
 
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
-        Outcome<Friends> plain = whole(state).decide(state, moment);
+        Outcome<Friends> plain = until(endNanos(state)).decide(state, moment);
         boolean isNew = known(state).isEmpty();
         if (!(plain instanceof Outcome.Logged<Friends>) && (isNew || keepsSides(state))) {
             return plain;
         }
-        return logged(state, isNew && !isByKey ? new Invited(this) : befriended(state, isNew, moment));
+        return isNew && !isByKey
+                ? new Outcome.Logged<>(behindExpiry(state, new Invited(this)))
+                : logged(state, isNew, moment);
     }
 
-    Befriended befriended(Friends state, boolean isNew, Moment moment) {
-        Befriend whole = whole(state);
-        return new Befriended(whole, whole.shown(state, moment), isNew);
-    }
-
-    /** Logs {@code event} behind the change of the expiries, if there is one. */
-    Outcome.Logged<Friends> logged(Friends state, Event<Friends> event) {
+    /** Logs the terms. Up to format 4, every friendship ends with the later expiry of its users. */
+    Outcome.Logged<Friends> logged(Friends state, boolean isNew, Moment moment) {
+        Precision shown = wish.shown(state, moment);
+        long endNanos = endNanos(state);
+        long olderEndNanos = keepsSides(state) ? endNanos : sides(state).last().orElseThrow();
+        List<Event<Friends>> older = behindExpiry(state, new Befriended(until(olderEndNanos), shown, isNew));
+        if (endNanos == olderEndNanos) {
+            return new Outcome.Logged<>(older);
+        }
         return new Outcome.Logged<>(
-                keepsSides(state) ? List.of(event) : List.of(new Expiry.ExpirySet(this, sides(state)), event));
+                List.of(new Expiry.OwnExpirySet(this, sides(state)), new Befriended(until(endNanos), shown, isNew)),
+                older);
+    }
+
+    private List<Event<Friends>> behindExpiry(Friends state, Event<Friends> event) {
+        return keepsSides(state) ? List.of(event) : List.of(new Expiry.ExpirySet(this, sides(state)), event);
     }
 
     private Optional<Friendship> known(Friends state) {
@@ -63,19 +72,26 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
         return keepsEnd ? before : withEnd(before, known(state));
     }
 
-    private Befriend whole(Friends state) {
-        long endNanos = sides(state)
-                .last()
-                .or(() -> known(state).map(Friendship::endNanos))
-                .orElse(wish.endNanos());
+    /** Only a key that joins two strangers makes a temporary friendship, and only a key shortens one. */
+    private long endNanos(Friends state) {
+        if (known(state).isEmpty()) {
+            return isByKey ? wish.endNanos() : Long.MAX_VALUE;
+        }
+        long before = known(state).orElseThrow().endNanos();
+        if (keepsSides(state) || before == Long.MAX_VALUE) {
+            return before;
+        }
+        return isByKey ? sides(state).last().orElseThrow() : Math.max(before, wish.endNanos());
+    }
+
+    private Befriend until(long endNanos) {
         return new Befriend(wish.pair(), wish.isByFirst(), wish.precision(), endNanos);
     }
 
     private Expiries.Sides withEnd(Expiries.Sides before, Optional<Friendship> known) {
         boolean isFirst = wish.isByFirst();
         Expiries.Sides after = before.with(isFirst, Optional.of(wish.endNanos()));
-        // A friend who has followed this user's expiry has agreed to that time, and to no later
-        // one.
+        // In a temporary friendship, the friend has agreed to its end, and to no later time.
         return known.filter(one -> !isByKey && before.own(!isFirst).isEmpty())
                 .filter(one -> one.link() == Link.FRIENDS && one.shown(!isFirst) != Precision.OFF)
                 .filter(one -> wish.endNanos() > one.endNanos())

@@ -10,12 +10,14 @@ package io.windlass.features.friends;
  *     SEEN      client u32, 0 for none | user u128 | tenant u32 | {@link Sighting}
  *               accuracy in metres u16
  *     REPEATED  as SEEN
+ *     WATCH     client u32 | user u128
  *
  *   from a view to a desk
  *     SEEN      {@link Sighting} | count u32 | clients u32 ...
  *     HIDDEN    user text | count u32 | clients u32 ...
  *     CIRCLE    client u32 | round u32 | count u32 | {@link Sighting} ...
  *     SELF      client u32 | {@link Sighting}
+ *     INVITED, UNINVITED, ACCEPTED   client u32 | the other user text
  *
  *   sighting    user text | place u64 | time u64
  *   round       the generation of the client's subscription; 0 until it has an area
@@ -45,6 +47,18 @@ final class Signal {
      * without adding to the history. A friend's may be coarse.
      */
     static final int REPEATED = 7;
+
+    /** Subscribes a client to its user's invitations. Nodes of format 4 know neither this kind nor those below. */
+    static final int WATCH = 8;
+
+    /** Another user invites the client's user. */
+    static final int INVITED = 9;
+
+    /** That invitation is no longer open. */
+    static final int UNINVITED = 10;
+
+    /** Another user has accepted an invitation of the client's user. */
+    static final int ACCEPTED = 11;
 
     private Signal() {}
 }

@@ -3,7 +3,6 @@ package io.windlass.features.friends;
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
-import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -21,10 +20,6 @@ record Unfriended(Unfriend cause) implements FriendsEvent {
 
     @Override
     public Answer answer(Friends state, Moment moment) {
-        return Answer.done(out -> {
-            Pair pair = cause.pair();
-            out.text("user_id", cause.isByFirst() ? pair.first() : pair.second());
-            out.text("friend_id", cause.isByFirst() ? pair.second() : pair.first());
-        });
+        return cause.answer();
     }
 }

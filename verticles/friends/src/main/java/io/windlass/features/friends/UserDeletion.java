@@ -67,7 +67,8 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
                                     UserRoutes.SIGN_OUT,
                                     user.userId()))
                     .then(() -> eraseInRelatives(partitions))
-                    .then(delete);
+                    .then(delete)
+                    .then(answer -> request.routes().afterSignOut(request.principal(), answer));
         }
         Route route = Route.at(partition);
         return Plan.read(route, new FindOwned(user))

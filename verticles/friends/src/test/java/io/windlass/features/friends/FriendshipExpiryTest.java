@@ -1,6 +1,5 @@
 package io.windlass.features.friends;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,10 +31,10 @@ class FriendshipExpiryTest {
         friends.live().commitAll();
         Friends committed = friends.feature().state(friends.live().tables().committed());
         List<Command<Friends>> due = OptionalParts.due(friends.feature(), committed, Deadlines.at(Long.MAX_VALUE - 1));
-        assertEquals(1, due.size());
+        assertFalse(due.isEmpty());
         // when
         befriendUntil("2040-01-01T00:00:00Z");
-        friends.live().submit(due.get(0));
+        due.forEach(friends.live()::submit);
         // then
         assertTrue(canUnfriend());
     }

@@ -42,11 +42,14 @@ class FriendshipModelTest {
     private final CalledGroup<Friends> group = CalledGroup.of(feature, 3);
     private final Map<List<String>, Side> sides = new HashMap<>();
 
+    /** The end of each friendship, which is temporary if its first PUT has an expiry. */
+    private final Map<Set<String>, Long> ends = new HashMap<>();
+
     /** The time of the partitions, but for the milliseconds that their events take. */
     private long now = 1_800_000_000_000_000_000L;
 
     /**
-     * @param end empty while the side follows the friend's
+     * @param end empty if the user has set no expiry
      */
     private record Side(String precision, Optional<Long> end) {}
 
@@ -63,6 +66,8 @@ class FriendshipModelTest {
                 sides.keySet().removeIf(pair -> pair.contains(user));
             } else if (dice < 5) {
                 group.partitions().forEach(run -> run.pass(HOUR));
+                // A turn hides one user of a friendship.
+                group.partitions().forEach(run -> run.pass(1));
                 now += HOUR;
                 expire();
             } else {
@@ -147,6 +152,31 @@ class FriendshipModelTest {
     }
 
     @Test
+    void removingABlockedFriendKeepsTheBlock() {
+        group.call("POST" + FRIEND + "/block", "user_id", "ben", "friend_id", "cy");
+        group.call("DELETE" + FRIEND, "user_id", "ben", "friend_id", "cy");
+        carry();
+
+        checkState("ben", "cy", "blocked");
+    }
+
+    @Test
+    void usersWhoBothShareForAnHourStayFriends() {
+        String end = Timestamps.format(now + HOUR);
+        group.call("POST" + FRIEND + "/invite", "user_id", "ann", "friend_id", "ben", "expires_at", end);
+        group.call("POST" + FRIEND + "/accept", "user_id", "ben", "friend_id", "ann", "expires_at", end);
+
+        for (int turn = 0; turn < 2; turn++) {
+            group.partitions().forEach(run -> run.pass(2 * HOUR));
+            carry();
+        }
+
+        checkState("ben", "ann", "friends");
+        assertEquals("off null", members(group.call("GET" + FRIEND, "user_id", "ann", "friend_id", "ben")));
+        assertEquals("off null", members(group.call("GET" + FRIEND, "user_id", "ben", "friend_id", "ann")));
+    }
+
+    @Test
     void aBlockedUserCannotEndTheBlock() {
         group.call("POST" + FRIEND + "/block", "user_id", "ben", "friend_id", "cy");
         group.call("DELETE" + FRIEND, "user_id", "cy", "friend_id", "ben");
@@ -209,6 +239,10 @@ class FriendshipModelTest {
         List<Object> fields = new ArrayList<>(List.of("user_id", user, "friend_id", friend));
         Side fresh = new Side("exact", Optional.empty());
         boolean isNew = sides.putIfAbsent(List.of(friend, user), fresh) == null;
+        Set<String> both = Set.of(user, friend);
+        if (isNew) {
+            ends.put(both, NEVER);
+        }
         Side side = sides.getOrDefault(List.of(user, friend), fresh);
         if (random.nextBoolean()) {
             side = new Side(List.of("exact", "coarse", "off").get(random.nextInt(isNew ? 2 : 3)), side.end());
@@ -217,6 +251,11 @@ class FriendshipModelTest {
         if (random.nextBoolean()) {
             int hours = random.nextInt(4);
             long end = hours == 0 ? NEVER : now + hours * HOUR - HOUR / 2;
+            if (isNew || (ends.get(both) != NEVER && !side.end().equals(Optional.of(end)))) {
+                ends.put(
+                        both,
+                        Math.max(end, sides.get(List.of(friend, user)).end().orElse(end)));
+            }
             side = new Side(side.precision(), Optional.of(end));
             fields.addAll(List.of("expires_at", hours == 0 ? FieldType.NULL : Timestamps.format(end)));
         }
@@ -225,22 +264,12 @@ class FriendshipModelTest {
     }
 
     private void expire() {
-        Map<List<String>, Long> ends = new HashMap<>();
-        sides.keySet().forEach(pair -> ends.put(pair, end(pair.get(0), pair.get(1))));
-        ends.forEach((pair, end) -> {
-            if (end <= now && ends.get(List.of(pair.get(1), pair.get(0))) <= now) {
-                sides.remove(pair);
-            } else if (end <= now) {
-                sides.put(pair, new Side("off", Optional.empty()));
-            }
-        });
+        sides.keySet().removeIf(pair -> ends.get(Set.copyOf(pair)) <= now);
+        sides.replaceAll((pair, side) -> side.end().orElse(NEVER) <= now ? new Side("off", Optional.empty()) : side);
     }
 
     private long end(String user, String friend) {
-        return sides.get(List.of(user, friend))
-                .end()
-                .or(() -> sides.get(List.of(friend, user)).end())
-                .orElse(NEVER);
+        return sides.get(List.of(user, friend)).end().orElse(ends.get(Set.of(user, friend)));
     }
 
     private String expected(String user, String friend) {

@@ -34,6 +34,21 @@ class ListFriendsTest {
     }
 
     @Test
+    void onlyFriendsAndThoseWhoInviteAreListedByName() {
+        List<String> users = List.of("friend", "inviter", "invited");
+        users.forEach(user -> friends.call("PUT /v1/users/{user_id}", "user_id", user, "name", "Dr " + user));
+        befriend("max", "friend", "off");
+        friends.call("POST" + FRIEND + "/invite", "user_id", "inviter", "friend_id", "max");
+        friends.call("POST" + FRIEND + "/invite", "user_id", "max", "friend_id", "invited");
+
+        String list = friends.call(LIST, "user_id", "max");
+
+        assertEquals(
+                List.of("friend", "inviter"),
+                users.stream().filter(user -> list.contains("Dr " + user)).toList());
+    }
+
+    @Test
     void anUnknownUserHasNoFriends() {
         String answer = friends.call(LIST, "user_id", "nobody");
         assertTrue(answer.contains("[]"), answer);

@@ -8,6 +8,7 @@ import io.windlass.features.friends.state.Shown;
 import io.windlass.features.friends.state.Sighting;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.signal.DeskAddress;
@@ -86,8 +87,17 @@ final class Town {
         PositionExchange exchange = new PositionExchange(
                 positions,
                 shown -> Optional.of(users.get(shown.user())).filter(user -> home(user.userId()) == partition));
+        FriendsFeature feature = new FriendsFeature();
+        InvitationView invitations =
+                new InvitationView(feature.state(new LiveRun<>(feature).tables().committed()));
         PositionView view = new PositionView(
-                circles.get(partition), circles.get(partition), trails, exchange, locations, rules.inactiveNanos());
+                circles.get(partition),
+                circles.get(partition),
+                invitations,
+                trails,
+                exchange,
+                locations,
+                rules.inactiveNanos());
         return new ViewLines(
                 view, (desk, batch) -> send(() -> lines.get(desk.number()).take(partition, batch, nowNanos)));
     }

@@ -34,7 +34,9 @@ public record AccessRules(
         /** It reaches names that the request does not hold, so the grant must have no prefix. */
         UNPREFIXED,
         /** It is recorded in the audit trail, as every change under {@code operate} is. */
-        AUDITED
+        AUDITED,
+        /** An end user needs only {@code write} for it, whatever a key needs. */
+        SELF_SERVICE
     }
 
     /** The rules of a system whose prefix limits the values of the fields {@code names}. */

@@ -31,18 +31,19 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
         if (caller.user().isPresent() && !rules.users().containsKey(number)) {
             return Optional.of("the token of an end user is not valid for this route");
         }
-        for (Scope scope : access.scopes()) {
+        for (Scope scope : accessOf(caller).scopes()) {
             if (number == 0 ? caller.may(rules.system(), scope, "") : caller.maySome(rules.system(), scope)) {
                 return Optional.empty();
             }
         }
-        return Optional.of(lacks(caller, rules.system(), access.scopes().get(0), List.of()));
+        return Optional.of(
+                lacks(caller, rules.system(), accessOf(caller).scopes().get(0), List.of()));
     }
 
     /** The reason why {@code request} is not allowed to its sender. */
     public Optional<String> refusal(Request request) {
         Principal caller = request.principal();
-        Scope needed = access.of(request);
+        Scope needed = accessOf(caller).of(request);
         if (caller.user().isPresent() && !isOwn(caller.user().get(), request)) {
             return Optional.of("the token is for the user " + caller.user().get() + " only");
         }
@@ -85,7 +86,7 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
 
     /** Whether a change by {@code request} belongs into the audit trail. */
     public boolean isAudited(Request request) {
-        return access.of(request) == Scope.OPERATE || has(AccessRules.Rule.AUDITED);
+        return accessOf(request.principal()).of(request) == Scope.OPERATE || has(AccessRules.Rule.AUDITED);
     }
 
     /** The grant that is usually needed, such as {@code wallet:write}. */
@@ -101,6 +102,10 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
         return has(AccessRules.Rule.NAMELESS)
                 ? caller.maySome(rules.system(), action)
                 : caller.may(rules.system(), action, names(request));
+    }
+
+    private Access accessOf(Principal caller) {
+        return caller.user().isPresent() && has(AccessRules.Rule.SELF_SERVICE) ? Scope.WRITE : access;
     }
 
     private boolean has(AccessRules.Rule rule) {

@@ -18,6 +18,9 @@ public interface UserRoutes {
 
     String SIGN_OUT = "POST /v1/users/{}/sign-out";
 
+    /** The erasure in the system of friends, which ends with a sign-out. */
+    String DELETION = "DELETE /v1/users/{}";
+
     /** The routes of a feature that runs alone. */
     UserRoutes NONE = (caller, route, user, cursor, onAnswer) -> onAnswer.accept(Answer.done(), Map.of());
 
@@ -32,6 +35,11 @@ public interface UserRoutes {
     /** The routes that the systems declare for export and erasure. */
     default List<String> all() {
         return List.of();
+    }
+
+    /** Gives the answer to a sign-out once the user can get credentials that are newer than it. */
+    default <S> Plan.Step<S, Answer> afterSignOut(Principal caller, Answer answer) {
+        return Plan.done(answer);
     }
 
     /** Calls a route with the rights of {@code caller}, and passes on the answer and its members. */

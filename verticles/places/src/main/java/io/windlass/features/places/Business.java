@@ -3,6 +3,7 @@ package io.windlass.features.places;
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -28,7 +29,11 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber) {
             @PartitionKey
             @PartitionKey.Whole
             @Property(value = "The id of the business.", example = "cafe-central", code = "invalid-id")
-            String businessId) {}
+            String businessId) {
+        Route route() {
+            return Route.whole(tenant, businessId);
+        }
+    }
 
     /** The owner's description of the business. */
     record Details(

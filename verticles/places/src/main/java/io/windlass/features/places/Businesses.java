@@ -1,14 +1,21 @@
 package io.windlass.features.places;
 
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The businesses of one partition and their spatial indexes. */
 final class Businesses {
-    final Records<Business.Id, Ownership> owners;
+    final Records<Integer, PlacesSettings> settings;
     final NameIndex<Ownership> byOwner;
+    private final Records<Business.Id, Ownership> owners;
+    private final Records<EndUser, AddedBusinesses> added;
     private final Records<Business.Id, Business> rows;
     private final Records<Business.Id, Profile.Row> profiles;
     private final Records<FurtherCategory.Key, FurtherCategory> categories;
@@ -19,12 +26,52 @@ final class Businesses {
         profiles = Profile.ROWS.in(source);
         categories = FurtherCategory.ROWS.in(source);
         indexes = new BusinessIndexes(rows, categories);
+        settings = PlacesSettings.ROWS.in(source);
+        added = AddedBusinesses.ROWS.in(source);
         owners = Ownership.ROWS.in(source);
         byOwner = owners.namedBy(one -> one.id().tenant(), Ownership::sortKey);
     }
 
     Optional<String> owner(Business.Id id) {
         return owners.find(id).flatMap(Ownership::owner);
+    }
+
+    /** Sets or clears an owner. The business no longer counts for a former one. */
+    void setOwner(Ownership next) {
+        Business.Id id = next.id();
+        owner(id)
+                .filter(former -> !next.owner().equals(Optional.of(former)))
+                .flatMap(former -> added.find(new EndUser(id.tenant(), former)))
+                .ifPresent(row -> setAdded(row.keeping(other -> !other.equals(id.businessId()))));
+        if (next.owner().isPresent()) {
+            owners.put(next);
+        } else {
+            owners.removeIfPresent(id);
+        }
+    }
+
+    PlacesSettings settingsOf(int tenant) {
+        return settings.find(tenant).orElseGet(() -> new PlacesSettings(tenant, 0));
+    }
+
+    AddedBusinesses addedBy(EndUser user) {
+        return added.find(user).orElseGet(() -> new AddedBusinesses(user, List.of()));
+    }
+
+    void setAdded(AddedBusinesses row) {
+        if (row.ids().isEmpty()) {
+            added.remove(row.user());
+        } else {
+            added.put(row);
+        }
+    }
+
+    /** Each child of a split counts the businesses that it keeps. */
+    void divideAdded(Fork fork) {
+        List<AddedBusinesses> all = new ArrayList<>();
+        added.forEach(all::add);
+        all.forEach(row ->
+                setAdded(row.keeping(id -> fork.owns(Route.whole(row.user().tenant(), id)))));
     }
 
     Records<Business.Id, Business> rows() {
@@ -57,7 +104,7 @@ final class Businesses {
     /** Removes a business, which must exist. Called by events only. */
     void remove(Business.Id id) {
         removeProfile(id);
-        owners.removeIfPresent(id);
+        setOwner(new Ownership(id, Optional.empty()));
         rows.remove(id);
     }
 

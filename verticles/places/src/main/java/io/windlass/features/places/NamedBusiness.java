@@ -5,7 +5,6 @@ import io.windlass.features.places.BusinessCommand.PutBusinessWithProfile;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
-import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +18,7 @@ record NamedBusiness(Business.Id id, Business.Details details, Profile profile, 
     private static final int CATEGORY_CHARS_MAX = 64;
 
     /** Without a profile it is the command that nodes of format 2 know. */
-    Read<Command<Businesses>> command() {
+    Read<BusinessCommand> command() {
         if (profile.equals(Profile.NONE)) {
             return Read.good(new PutBusiness(id, details));
         }

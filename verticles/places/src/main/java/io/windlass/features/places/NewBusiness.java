@@ -2,7 +2,6 @@ package io.windlass.features.places;
 
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
@@ -33,9 +32,8 @@ record NewBusiness(
                 made.details.latitude(),
                 made.details.longitude(),
                 made.details.address().orElse("")));
-        Route route = Route.whole(made.tenant, id);
         return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile, made.derived)
                 .command()
-                .then(command -> Read.good(new Verb.Intent<>(route, command)));
+                .then(command -> OwnerWrite.intent(command, request, Optional.empty()));
     }
 }

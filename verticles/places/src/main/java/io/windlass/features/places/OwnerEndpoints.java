@@ -4,8 +4,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.RowLookup;
@@ -14,7 +12,6 @@ import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +52,15 @@ final class OwnerEndpoints {
                             EndUser.PATH + "/disown",
                             Endpoint.Scope.WRITE,
                             "Leaves a user's businesses without an owner"),
-                    (user, request) -> partitions -> disown(user, partitions)));
+                    (user, request) -> partitions -> disown(user, partitions)),
+            EndUser.<Businesses>erasure(
+                    RecordEndpoint.post(
+                            537,
+                            EndUser.PATH + "/erase-businesses",
+                            Endpoint.Scope.WRITE,
+                            "Removes the businesses that a user has added, and disowns the others"),
+                    (user, request) ->
+                            partitions -> request.writes(5) ? erase(user, partitions) : disown(user, partitions)));
 
     private OwnerEndpoints() {}
 
@@ -93,16 +98,10 @@ final class OwnerEndpoints {
         }
     }
 
-    /** Makes the command that stores a business depend on its owner, if an end user sends it. */
-    static Read<Command<Businesses>> guard(Command<Businesses> put, Request request) {
-        Optional<String> user = request.principal().user();
-        if (user.isEmpty()) {
-            return Read.good(put);
-        }
-        var whole = put instanceof BusinessCommand.PutBusiness plain
-                ? new BusinessCommand.PutBusinessWithProfile(plain.id(), plain.details(), Profile.NONE)
-                : (BusinessCommand.PutBusinessWithProfile) put;
-        return Read.good(new Ownership.PutAsOwner(user.get(), whole));
+    private static Plan.Step<Businesses, Answer> erase(EndUser user, int partitions) {
+        return AddedBusinesses.Allowance.of(user, partitions)
+                .then(added -> Plan.each(added.ids(), id -> OwnerWrite.takeBack(user, id)))
+                .then(() -> disown(user, partitions));
     }
 
     private static Plan.Step<Businesses, Answer> disown(EndUser user, int partitions) {
@@ -113,7 +112,7 @@ final class OwnerEndpoints {
                         : Plan.each(
                                         page.businesses,
                                         id -> Plan.submit(
-                                                Route.whole(id.tenant(), id.businessId()),
+                                                id.route(),
                                                 new Ownership.SetOwner(
                                                         new Ownership(id, Optional.empty()),
                                                         Optional.of(user.userId()))))

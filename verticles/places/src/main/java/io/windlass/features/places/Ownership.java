@@ -2,6 +2,7 @@ package io.windlass.features.places;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.ports.memory.Growth;
@@ -54,11 +55,7 @@ record Ownership(
     record OwnerSet(SetOwner cause) implements RecordEvent<Businesses> {
         @Override
         public void evolve(Businesses state, Moment moment) {
-            if (cause.wish.owner.isPresent()) {
-                state.owners.put(cause.wish);
-            } else {
-                state.owners.removeIfPresent(cause.wish.id);
-            }
+            state.setOwner(cause.wish);
         }
 
         @Override
@@ -85,8 +82,20 @@ record Ownership(
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             return state.owner(put.id()).equals(Optional.of(user))
-                    ? put.decide(state, moment)
+                    ? keepingMetadata(state, moment)
                     : Outcome.answered(OwnerEndpoints.NOT_OWNER);
+        }
+
+        /** The metadata is the application's, which keeps ratings there. An owner may only repeat it. */
+        Outcome<Businesses> keepingMetadata(Businesses state, Moment moment) {
+            Profile before = state.find(put.id()).map(Listing::profile).orElse(Profile.NONE);
+            Profile wish = put.profile();
+            if (!before.metadataEntries().containsAll(wish.metadataEntries())) {
+                return Outcome.answered(new Malformed(
+                        Malformed.FORBIDDEN, "metadata", "only an API key changes the metadata: leave it out"));
+            }
+            Profile after = new Profile(wish.categories(), wish.phone(), wish.website(), before.metadata());
+            return new BusinessCommand.PutBusinessWithProfile(put.id(), put.details(), after).decide(state, moment);
         }
     }
 }

@@ -5,7 +5,6 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.UserDataFeature;
@@ -38,12 +37,18 @@ public final class PlacesFeature
 
     @Override
     public List<String> userRoutes() {
-        return List.of("GET /v1/users/{}/businesses", "POST /v1/users/{}/disown");
+        return List.of("GET /v1/users/{}/businesses", "POST /v1/users/{}/erase-businesses");
     }
 
     @Override
     public List<RowType<?>> tables() {
-        return List.of(Business.ROWS, Profile.ROWS, FurtherCategory.ROWS, Ownership.ROWS);
+        return List.of(
+                Business.ROWS,
+                Profile.ROWS,
+                FurtherCategory.ROWS,
+                Ownership.ROWS,
+                AddedBusinesses.ROWS,
+                PlacesSettings.ROWS);
     }
 
     @Override
@@ -53,20 +58,28 @@ public final class PlacesFeature
 
     @Override
     public List<MessageType<Command<Businesses>>> commands() {
-        List<MessageType<Command<Businesses>>> own =
-                MessageTypes.of(BusinessCommand.class, Ownership.SetOwner.class, Ownership.PutAsOwner.class);
+        List<MessageType<Command<Businesses>>> own = MessageTypes.of(
+                BusinessCommand.class,
+                Ownership.SetOwner.class,
+                Ownership.PutAsOwner.class,
+                OwnerCommand.class,
+                PlacesSettings.SetPlacesSettings.class);
         return Stream.concat(own.stream(), Stream.of(BusinessCommand.CONDITIONS.command(own)))
                 .toList();
     }
 
     @Override
     public List<MessageType<Event<Businesses>>> events() {
-        return MessageTypes.of(BusinessEvent.class, Ownership.OwnerSet.class);
+        return MessageTypes.of(
+                BusinessEvent.class,
+                Ownership.OwnerSet.class,
+                OwnerCommand.AddedByOwner.class,
+                PlacesSettings.PlacesSettingsSet.class);
     }
 
     @Override
     public List<Endpoint<Businesses>> endpoints() {
-        return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL, OwnerEndpoints.ALL)
+        return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL, OwnerEndpoints.ALL, PlacesSettings.endpoints())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -74,7 +87,7 @@ public final class PlacesFeature
     @Override
     public AccessRules access() {
         return AccessRules.of(name())
-                .forUser(AccessRules.ANY_USER, 504, 505, 507, 508, 510, 511)
+                .forUser(AccessRules.ANY_USER, 501, 503, 504, 505, 506, 507, 508, 510, 511)
                 .forUser("user_id", 529);
     }
 
@@ -109,13 +122,11 @@ public final class PlacesFeature
     @Override
     public Division<Businesses> division() {
         return new Division<Businesses>()
-                .routed(FurtherCategory.ROWS, row -> home(row.key().business()))
-                .routed(Profile.ROWS, row -> home(row.id()))
-                .routed(Ownership.ROWS, row -> home(row.id()))
-                .routed(Business.ROWS, row -> home(row.id()));
-    }
-
-    private static Route home(Business.Id id) {
-        return Route.whole(id.tenant(), id.businessId());
+                .inherited(PlacesSettings.ROWS)
+                .by(Businesses::divideAdded, AddedBusinesses.ROWS)
+                .routed(FurtherCategory.ROWS, row -> row.key().business().route())
+                .routed(Profile.ROWS, row -> row.id().route())
+                .routed(Ownership.ROWS, row -> row.id().route())
+                .routed(Business.ROWS, row -> row.id().route());
     }
 }

@@ -37,4 +37,8 @@ record Profile(
 
     /** The profile of a business, unless it is {@link #NONE}. */
     record Row(Business.Id id, Profile profile) {}
+
+    List<Metadata.Entry> metadataEntries() {
+        return metadata.map(Metadata::entries).orElse(List.of());
+    }
 }

@@ -20,6 +20,7 @@ import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The endpoints of a user's record, export and erasure. */
 final class UserEndpoints {
@@ -48,7 +49,7 @@ final class UserEndpoints {
                             EndUser.class,
                             ACCESS,
                             Answer.Success.DONE,
-                            (user, request) -> Read.good(change(user, new UserCommand.SignOut(key(user))))),
+                            (user, request) -> Read.good(signOut(user, request))),
             RecordEndpoint.post(1_309, EndUser.PATH + "/rate", Endpoint.Scope.OPERATE, "Sets a user's rate limit")
                     .runs(
                             NewRate.class,
@@ -149,20 +150,42 @@ final class UserEndpoints {
         return partitions -> Plan.submit(HOME, command).then(() -> show(user));
     }
 
-    /** Signs out first, so that no device adds data meanwhile. A system that refuses does not stop the others. */
-    private static Plan<Users> erase(EndUser user, Request request) {
-        Principal node = Principal.unrestricted(Principal.Kind.NODE, user.tenant());
-        List<String> erasures =
-                request.routes().all().stream().filter(route -> !isRead(route)).toList();
+    private static Plan<Users> signOut(EndUser user, Request request) {
         return partitions -> change(user, new UserCommand.SignOut(key(user)))
                 .begin(partitions)
-                .then(() -> Plan.each(
+                .then(answer -> request.routes().afterSignOut(request.principal(), answer));
+    }
+
+    /** Erases after a sign-out, so that no device adds data meanwhile. Only a key resets the rate. */
+    private static Plan<Users> erase(EndUser user, Request request) {
+        boolean isByUser = request.principal().user().isPresent();
+        return partitions -> (isByUser ? eraseWhileSignedIn(user, request) : Plan.<Users, Answer>done(Plan.OK))
+                .then(() -> change(user, new UserCommand.SignOut(key(user))).begin(partitions))
+                .then(() -> eraseBy(route -> true, user, request))
+                .then(() ->
+                        isByUser ? Plan.done(Plan.OK) : Plan.submit(HOME, new UserCommand.SetUserRate(key(user), 0)))
+                .then(answer -> request.routes().afterSignOut(request.principal(), answer));
+    }
+
+    /** A user needs the token to repeat an erasure that a system has refused. */
+    private static Plan.Step<Users, Answer> eraseWhileSignedIn(EndUser user, Request request) {
+        return eraseBy(route -> !route.equals(UserRoutes.SIGN_OUT) && !route.equals(UserRoutes.DELETION), user, request)
+                .then(() -> eraseBy(UserRoutes.DELETION::equals, user, request));
+    }
+
+    /** A system that refuses does not stop the others. */
+    private static Plan.Step<Users, Answer> eraseBy(Predicate<String> isChosen, EndUser user, Request request) {
+        Principal node = Principal.unrestricted(Principal.Kind.NODE, user.tenant());
+        List<String> erasures = request.routes().all().stream()
+                .filter(route -> !isRead(route))
+                .filter(isChosen)
+                .toList();
+        return Plan.each(
                         erasures,
                         route -> request.routes()
                                 .<Users>call(node, route, user.userId())
-                                .then(body -> Plan.done(Optional.<Answer>empty()), why -> Plan.done(Optional.of(why)))))
+                                .then(body -> Plan.done(Optional.<Answer>empty()), why -> Plan.done(Optional.of(why))))
                 .map(refusals ->
-                        refusals.stream().flatMap(Optional::stream).findFirst().orElse(Plan.OK))
-                .then(() -> Plan.submit(HOME, new UserCommand.SetUserRate(key(user), 0)));
+                        refusals.stream().flatMap(Optional::stream).findFirst().orElse(Plan.OK));
     }
 }

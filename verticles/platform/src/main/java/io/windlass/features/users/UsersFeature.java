@@ -40,7 +40,9 @@ public final class UsersFeature
 
     @Override
     public AccessRules access() {
-        return AccessRules.of(name()).forUser("user_id", 1_301, 1_305, 1_313);
+        return AccessRules.of(name())
+                .forUser("user_id", 1_301, 1_305, 1_313, 1_317)
+                .with(AccessRules.Rule.SELF_SERVICE, 1_317);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.windlass.edge.node.outbound;
 
+import io.vertx.core.Vertx;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.field.Read;
@@ -17,8 +19,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Serves the calls of plans to the routes of their own node. Used on event loops. */
-public record NodeUserRoutes(NodeCalls node, List<String> all) implements UserRoutes {
+/**
+ * Serves the calls of plans to the routes of their own node. Used on event loops.
+ *
+ * @param jwtTenant the tenant whose users have JWTs, if any
+ */
+public record NodeUserRoutes(Vertx vertx, NodeCalls node, List<String> all, Optional<Integer> jwtTenant)
+        implements UserRoutes {
+    private static final long SECOND_MILLIS = 1_000;
+
+    /** The {@code iat} of a JWT has whole seconds, so a client waits for the next second. A step of a plan does not. */
+    @Override
+    public <S> Plan.Step<S, Answer> afterSignOut(Principal caller, Answer answer) {
+        if (caller.kind() == Principal.Kind.NODE || !jwtTenant.equals(Optional.of(caller.tenant()))) {
+            return Plan.done(answer);
+        }
+        return Plan.call(next -> vertx.setTimer(
+                SECOND_MILLIS - System.currentTimeMillis() % SECOND_MILLIS, timer -> next.accept(Plan.done(answer))));
+    }
+
     @Override
     public void send(
             Principal caller,

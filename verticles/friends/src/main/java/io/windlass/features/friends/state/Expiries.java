@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The expiries that the two users of a friendship have set. A user who has set none follows the
- * other. Without this row, both follow {@link Friendship#endNanos}, which is always the later one.
+ * The expiries that the two users of a friendship have set. Each hides only its own user, and none is
+ * later than {@link Friendship#endNanos}.
  *
  * @param isCopy whether this partition leaves the timer to that of the first user
  */
@@ -47,13 +47,9 @@ public record Expiries(Users users, @Tenant int tenant, Sides sides, boolean isC
             return Stream.concat(first.stream(), second.stream()).max(Long::compare);
         }
 
-        /**
-         * When one user stops sharing while the other goes on; {@link Long#MAX_VALUE} for never.
-         */
+        /** The earlier expiry; {@link Long#MAX_VALUE} for never. */
         public long early() {
-            return first.isPresent() && second.isPresent() && !first.equals(second)
-                    ? Math.min(first.get(), second.get())
-                    : Long.MAX_VALUE;
+            return Math.min(first.orElse(Long.MAX_VALUE), second.orElse(Long.MAX_VALUE));
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,7 @@ public final class FriendGraph implements Circles, RowFollower {
     /** The keys of the invitations and blocks that each user knows of. They have no edges. */
     private final Map<Id128, Set<Key>> edgeless = new HashMap<>();
 
-    /** The expiries of the users who stop sharing before their friend, by user and friend. */
+    /** The expiries that users have set, by user and friend. */
     private final Map<Key, Long> ownEnds = new HashMap<>();
 
     /** Friendships that still have to be copied to the second user's partition. */
@@ -47,6 +48,8 @@ public final class FriendGraph implements Circles, RowFollower {
             new TreeSet<>(Comparator.comparingLong(End::atNanos).thenComparing(End::order));
 
     private BiConsumer<Id128, Id128> listener = (user, friend) -> {};
+
+    private Consumer<Friendship> invitationListener = invitation -> {};
 
     /** The old value of the row being updated. */
     private Optional<Friendship> before = Optional.empty();
@@ -79,6 +82,11 @@ public final class FriendGraph implements Circles, RowFollower {
                         .add(friendship.key()));
         if (before.filter(friendship::isSeenLike).isEmpty()) {
             tell(friendship);
+        }
+        if (before.map(Friendship::standing).orElse(Link.NONE) != friendship.standing()) {
+            Stream.concat(before.stream(), Stream.of(friendship))
+                    .filter(one -> one.standing().isInvitation())
+                    .forEach(invitationListener);
         }
         before = Optional.empty();
     }
@@ -121,10 +129,15 @@ public final class FriendGraph implements Circles, RowFollower {
                         .toList();
     }
 
+    /** The keys of the invitations and blocks that a user knows of. */
+    Stream<Key> edgelessOf(Id128 user) {
+        return edgeless.getOrDefault(user, Set.of()).stream();
+    }
+
     /** The keys under which the rows that a user knows of can be; an edge does not tell who is first. */
     Stream<Key> keysOf(Id128 user) {
         return Stream.concat(
-                edgeless.getOrDefault(user, Set.of()).stream(),
+                edgelessOf(user),
                 shownTo(user).stream()
                         .flatMap(edge -> Stream.of(Key.of(user, edge.friend()), Key.of(edge.friend(), user))));
     }
@@ -155,6 +168,11 @@ public final class FriendGraph implements Circles, RowFollower {
     @Override
     public void whenChanged(BiConsumer<Id128, Id128> newListener) {
         listener = newListener;
+    }
+
+    /** Sets the listener that gets each invitation when it begins, and again when it ends. */
+    public void whenInvitationChanges(Consumer<Friendship> newListener) {
+        invitationListener = newListener;
     }
 
     /** Returns up to {@code countMax} friendships to copy, oldest change first. */
@@ -188,12 +206,12 @@ public final class FriendGraph implements Circles, RowFollower {
         return new RecordFollower<>() {
             @Override
             public void leaves(int row, Expiries old) {
-                endEarly(old, Long.MAX_VALUE);
+                setOwnEnds(old.users(), Expiries.Sides.NONE);
             }
 
             @Override
             public void enters(int row, Expiries now) {
-                endEarly(now, now.sides().early());
+                setOwnEnds(now.users(), now.sides());
             }
 
             @Override
@@ -203,14 +221,12 @@ public final class FriendGraph implements Circles, RowFollower {
         };
     }
 
-    /** Sets the own expiry of the user who stops sharing first, if one does. */
-    private void endEarly(Expiries row, long nanos) {
-        if (row.sides().early() == Long.MAX_VALUE) {
-            return;
-        }
-        boolean isFirst = row.sides().first().equals(Optional.of(row.sides().early()));
-        Id128 user = isFirst ? row.users().first() : row.users().second();
-        Id128 friend = isFirst ? row.users().second() : row.users().first();
+    private void setOwnEnds(Expiries.Users users, Expiries.Sides sides) {
+        setOwnEnd(users.first(), users.second(), sides.until(true, Long.MAX_VALUE));
+        setOwnEnd(users.second(), users.first(), sides.until(false, Long.MAX_VALUE));
+    }
+
+    private void setOwnEnd(Id128 user, Id128 friend, long nanos) {
         ownEnds.compute(Key.of(user, friend), (key, old) -> nanos == Long.MAX_VALUE ? null : nanos);
         find(user, friend)
                 .ifPresent(old ->

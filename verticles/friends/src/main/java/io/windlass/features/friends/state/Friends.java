@@ -77,6 +77,11 @@ public final class Friends implements DeletedUser.Source {
         return friendships.find(pair.key());
     }
 
+    /** The users of the row with this key, if it exists. */
+    public Optional<Pair> pairAt(Key key) {
+        return friendships.find(key).map(this::pair);
+    }
+
     /** The relation of two users. */
     public Link link(Pair pair) {
         return invitations
@@ -112,6 +117,16 @@ public final class Friends implements DeletedUser.Source {
 
     public Stream<Pair> pairsOf(Id128 user) {
         return graph.keysOf(user).flatMap(key -> friendships.find(key).stream()).map(this::pair);
+    }
+
+    /** The users whose committed invitations {@code user} has not answered. */
+    public Stream<String> invitersOf(Id128 user) {
+        return graph.edgelessOf(user)
+                .flatMap(key -> friendships.find(key).stream())
+                .filter(row -> row.standing() == Link.invitationBy(row.second().equals(user)))
+                .map(row -> row.second().equals(user)
+                        ? pair(row).first()
+                        : pair(row).second());
     }
 
     /** The committed friendships by user. */
@@ -190,7 +205,7 @@ public final class Friends implements DeletedUser.Source {
         }
     }
 
-    /** Returns the friendships in which one user's sharing has expired and the other's has not. */
+    /** Returns the friendships in which a user's sharing has expired. */
     public List<Pair> dueOnOneSide(Deadlines deadlines, int countMax) {
         return expiriesByTime.due(Long.MIN_VALUE, deadlines, countMax).stream()
                 .map(row -> Key.of(row.users().first(), row.users().second()))

@@ -37,6 +37,10 @@ public enum Link implements StoredCode {
         return this == BOTH_BLOCK || this == blockBy(isFirst);
     }
 
+    public boolean isInvitation() {
+        return this == FIRST_INVITES || this == SECOND_INVITES;
+    }
+
     public boolean isBlock() {
         return isBlockBy(true) || isBlockBy(false);
     }

@@ -1,0 +1,84 @@
+package io.windlass.features.places;
+
+import io.windlass.features.places.AddedBusinesses.Allowance;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.EndUser;
+import java.util.Optional;
+
+/**
+ * An end user's write of a business. In a group of several partitions, a plan first reads the user's allowance.
+ *
+ * @param tags those of {@code If-Match}
+ */
+record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
+    /** Routes the command of a key as it is, and makes that of an end user depend on the user's rights. */
+    static Read<Verb.Intent<Businesses>> intent(BusinessCommand command, Request request, Optional<String> tags) {
+        Optional<String> user = request.principal().user();
+        if (user.isEmpty()) {
+            return Read.good(new Verb.Intent<>(command.id().route(), BusinessCommand.CONDITIONS.guard(command, tags)));
+        }
+        OwnerWrite write = new OwnerWrite(new EndUser(request.tenant(), user.get()), command.id(), tags);
+        if (command instanceof BusinessCommand.RemoveBusiness) {
+            return request.writes(5) ? Read.good(write.remove()) : new Read.Bad<>(OwnerCommand.NOT_ALLOWED);
+        }
+        var whole = command instanceof BusinessCommand.PutBusiness plain
+                ? new BusinessCommand.PutBusinessWithProfile(plain.id(), plain.details(), Profile.NONE)
+                : (BusinessCommand.PutBusinessWithProfile) command;
+        Ownership.PutAsOwner edit = new Ownership.PutAsOwner(user.get(), whole);
+        return Read.good(request.writes(5) ? write.put(edit) : write.routed(edit));
+    }
+
+    /** Removes a business whatever the tenant allows, unless it is no longer the user's. */
+    static Plan.Step<Businesses, Answer> takeBack(EndUser user, String businessId) {
+        Business.Id id = new Business.Id(user.tenant(), businessId);
+        return Plan.submit(
+                        id.route(), new OwnerCommand.RemoveAsOwner(user.userId(), id, Optional.of(Integer.MAX_VALUE)))
+                .recover(why -> Plan.done(why instanceof Unavailable ? why : Plan.OK));
+    }
+
+    private Verb.Intent<Businesses> remove() {
+        return spread(
+                new OwnerCommand.RemoveAsOwner(user.userId(), id, Optional.empty()),
+                partitions -> Allowance.of(user, partitions)
+                        .map(found -> new OwnerCommand.RemoveAsOwner(user.userId(), id, Optional.of(found.limit())))
+                        .then(remove -> Plan.submit(routed(remove))));
+    }
+
+    private Verb.Intent<Businesses> put(Ownership.PutAsOwner edit) {
+        return spread(
+                new OwnerCommand.AddAsOwner(edit, Optional.empty(), 0),
+                partitions -> Allowance.of(user, partitions)
+                        .map(found -> new OwnerCommand.AddAsOwner(
+                                edit, Optional.of(found.limit()), found.ids().size()))
+                        .then(add -> Plan.submit(routed(add)))
+                        .then(answer -> recount(answer, partitions)));
+    }
+
+    /** Another partition may have given the user's last place to a request of the same moment. */
+    private Plan.Step<Businesses, Answer> recount(Answer stored, int partitions) {
+        if (((Answer.Accepted) stored).success() != Answer.Success.CREATED) {
+            return Plan.done(stored);
+        }
+        return Allowance.of(user, partitions)
+                .then(found -> found.ids().size() <= found.limit()
+                        ? Plan.done(true)
+                        : takeBack(user, id.businessId()).map(any -> false))
+                .then(
+                        isKept -> isKept ? Plan.done(stored) : Plan.refuse(PlacesRejection.TOO_MANY_BUSINESSES),
+                        why -> Plan.refuse(Unavailable.UNDER_WAY));
+    }
+
+    private Verb.Intent<Businesses> routed(Edit<Businesses> edit) {
+        return new Verb.Intent<>(id.route(), BusinessCommand.CONDITIONS.guard(edit, tags));
+    }
+
+    private Verb.Intent<Businesses> spread(OwnerCommand alone, Plan<Businesses> plan) {
+        return new Verb.Intent<>(id.route(), routed(alone).command(), Optional.empty(), Optional.of(lowest -> plan));
+    }
+}
