@@ -43,6 +43,8 @@ public final class Kafka implements AutoCloseable {
                 transaction.state.log.num.partitions=1
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
+                group.initial.rebalance.delay.ms=0
+                group.min.session.timeout.ms=1000
                 log.cleaner.backoff.ms=200
                 log.cleaner.dedupe.buffer.size=4000000
                 """.formatted(port, controllerPort, directory.resolve("data")));

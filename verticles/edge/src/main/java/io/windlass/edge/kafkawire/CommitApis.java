@@ -7,9 +7,11 @@ import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -111,10 +113,10 @@ record CommitApis<S>(Desk<S> desk) {
                 : Future.succeededFuture(List.of());
         return unstable.compose(known -> desk.<Committed>read(
                         found -> desk.broker().committed(group, partitions, found), WireErrors::ofGroup))
-                .map(found -> fetched(found, unstable.result()));
+                .map(found -> fetched(found, new HashSet<>(unstable.result())));
     }
 
-    private static ApiMessage fetched(List<Committed> found, List<NamedPartition> unstable) {
+    private static ApiMessage fetched(List<Committed> found, Set<NamedPartition> unstable) {
         Map<String, OffsetFetchResponseData.OffsetFetchResponseTopic> topics = new LinkedHashMap<>();
         for (Committed one : found) {
             boolean isUnstable = unstable.contains(one.lane());

@@ -9,6 +9,7 @@ import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,7 +26,6 @@ import org.apache.kafka.common.utils.Utils;
 record MemberApis<S>(Desk<S> desk) {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int SESSION_MILLIS_MAX = 1_800_000;
-    private static final int REBALANCE_MILLIS_MAX = 3_600_000;
     private static final int CLIENT_CHARS_MAX = 64;
 
     /** Leaves room for the rest of a member id. */
@@ -43,8 +43,7 @@ record MemberApis<S>(Desk<S> desk) {
         boolean isNew = asked.memberId().isEmpty();
         String id = isNew ? newId(named, asked.groupInstanceId()) : asked.memberId();
         MemberId member = new MemberId(GroupApis.id(call, asked.groupId()), id, -1);
-        int wanted = call.version() == 0 ? asked.sessionTimeoutMs() : asked.rebalanceTimeoutMs();
-        int rebalance = Math.min(wanted, REBALANCE_MILLIS_MAX);
+        int rebalance = call.version() == 0 ? asked.sessionTimeoutMs() : asked.rebalanceTimeoutMs();
         ReaderGroups.Joining joining = new ReaderGroups.Joining(
                 member,
                 isNew,
@@ -55,11 +54,27 @@ record MemberApis<S>(Desk<S> desk) {
                 asked.protocols().stream()
                         .map(one -> new ReaderGroups.Protocol(one.name(), ByteBuffer.wrap(one.metadata())))
                         .toList());
-        // The group continues without late members, which takes a little longer.
-        long waitNanos = (rebalance + 5_000L) * NANOS_PER_MILLI;
-        return submitAndWait(desk.broker().join(joining), found -> desk.broker().joined(member, waitNanos, found))
-                .map(group -> joined(call, member, group))
+        // Older clients cannot be asked to come back with an id.
+        boolean needsId = isNew && asked.groupInstanceId() == null && call.version() >= 4;
+        Optional<Verb.Intent<S>> reservation = needsId ? desk.broker().reserve(joining) : Optional.empty();
+        return reservation
+                .map(intent -> reserve(intent, id))
+                .orElseGet(() -> enter(call, joining))
                 .recover(WireErrors.answering(new JoinGroupResponseData().setMemberId(id)::setErrorCode));
+    }
+
+    private Future<ApiMessage> reserve(Verb.Intent<S> reservation, String id) {
+        return desk.submit(reservation)
+                .map(WireErrors::acceptedByGroup)
+                .map(new JoinGroupResponseData().setMemberId(id).setErrorCode(Errors.MEMBER_ID_REQUIRED.code()));
+    }
+
+    private Future<ApiMessage> enter(WireCall call, ReaderGroups.Joining joining) {
+        MemberId member = joining.member();
+        // The group continues without late members, which takes a little longer.
+        long waitNanos = (joining.rebalanceMillis() + 5_000L) * NANOS_PER_MILLI;
+        return submitAndWait(desk.broker().join(joining), found -> desk.broker().joined(member, waitNanos, found))
+                .map(group -> joined(call, member, group));
     }
 
     private static String newId(String client, String instance) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
@@ -42,16 +43,25 @@ record SessionApis<S>(Desk<S> desk) {
                     .map(WireErrors::acceptedByGroup)
                     .map(new LeaveGroupResponseData());
         }
+        if (asked.members().size() == 1 && !asked.members().get(0).memberId().isEmpty()) {
+            return removeOne(group, asked.members().get(0));
+        }
         return desk.groups(call, List.of(group.group()))
                 .map(found -> found.stream()
                         .flatMap(one -> one.members().stream())
                         .map(ReaderGroups.MemberState::id)
-                        .toList())
+                        .collect(Collectors.toSet()))
                 .compose(ids -> remove(group, asked.members(), ids));
     }
 
+    /** A member that leaves by itself need not read the others. */
+    private Future<ApiMessage> removeOne(GroupId group, LeaveGroupRequestData.MemberIdentity member) {
+        return submit(group, List.of(member.memberId()))
+                .map(error -> new LeaveGroupResponseData().setMembers(List.of(result(member, error))));
+    }
+
     private Future<ApiMessage> remove(
-            GroupId group, List<LeaveGroupRequestData.MemberIdentity> asked, List<String> ids) {
+            GroupId group, List<LeaveGroupRequestData.MemberIdentity> asked, Set<String> ids) {
         Map<String, String> byInstance = new HashMap<>();
         ids.forEach(id -> ReaderGroups.instance(id).ifPresent(instance -> byInstance.put(instance, id)));
         Set<String> gone = new LinkedHashSet<>();
@@ -65,18 +75,27 @@ record SessionApis<S>(Desk<S> desk) {
             } else {
                 error = holder.isEmpty() ? Errors.UNKNOWN_MEMBER_ID : Errors.FENCED_INSTANCE_ID;
             }
-            results.add(new MemberResponse()
-                    .setMemberId(one.memberId())
-                    .setGroupInstanceId(one.groupInstanceId())
-                    .setErrorCode(error.code()));
+            results.add(result(one, error));
         }
-        return desk.submit(desk.broker().leave(group, List.copyOf(gone)))
+        return submit(group, List.copyOf(gone)).map(new LeaveGroupResponseData().setMembers(results));
+    }
+
+    /** Returns an error that concerns a member, and fails with any other. */
+    private Future<Errors> submit(GroupId group, List<String> gone) {
+        return desk.submit(desk.broker().leave(group, gone))
                 .map(WireErrors::ofGroup)
                 .map(error -> {
-                    if (error != Errors.UNKNOWN_MEMBER_ID) {
+                    if (error != Errors.UNKNOWN_MEMBER_ID && error != Errors.FENCED_INSTANCE_ID) {
                         error.maybeThrow();
                     }
-                    return new LeaveGroupResponseData().setMembers(results);
+                    return error;
                 });
+    }
+
+    private static MemberResponse result(LeaveGroupRequestData.MemberIdentity member, Errors error) {
+        return new MemberResponse()
+                .setMemberId(member.memberId())
+                .setGroupInstanceId(member.groupInstanceId())
+                .setErrorCode(error.code());
     }
 }

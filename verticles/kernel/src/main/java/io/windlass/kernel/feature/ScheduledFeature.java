@@ -12,4 +12,7 @@ public interface ScheduledFeature<S> extends Feature<S> {
      * again before it has committed, and must detect that.
      */
     List<Command<S>> due(S committed, Deadlines deadlines);
+
+    /** This replica has become the leader, and starts the deadlines that a leader keeps only in its memory. */
+    default void lead(S committed, long nowNanos) {}
 }

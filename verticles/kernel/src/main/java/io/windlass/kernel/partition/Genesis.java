@@ -2,9 +2,11 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.events.FeatureStates;
 import io.windlass.kernel.partition.events.Hosted;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,19 +21,22 @@ final class Genesis {
         this.done = done;
     }
 
-    /** The commands of all features; {@code done} runs when all of them have committed. */
-    static List<WaitingCommand<?>> commands(FeatureStates hosts, long now, Runnable done) {
+    /** Tells the features that they lead, and returns their commands; {@code done} runs once those have committed. */
+    static List<WaitingCommand<?>> commands(FeatureStates hosts, Clock clock, Runnable done) {
         Genesis genesis = new Genesis(done);
-        hosts.all().forEach(hosted -> genesis.add(hosted, now));
+        hosts.all().forEach(hosted -> genesis.add(hosted, clock));
         if (genesis.commands.isEmpty()) {
             done.run();
         }
         return List.copyOf(genesis.commands);
     }
 
-    private <S> void add(Hosted<S> hosted, long now) {
+    private <S> void add(Hosted<S> hosted, Clock clock) {
+        if (hosted.feature() instanceof ScheduledFeature<S> scheduled) {
+            scheduled.lead(hosted.committed(), clock.epochNanos());
+        }
         for (Command<S> command : GenesisFeature.genesisOf(hosted.feature(), hosted.committed())) {
-            commands.add(new WaitingCommand<>(hosted, command, this::answered, now));
+            commands.add(new WaitingCommand<>(hosted, command, this::answered, clock.monotonicNanos()));
         }
     }
 

@@ -272,7 +272,7 @@ public final class Partition implements Consensus.Listener {
                 proposals.divide();
             }
             inbox.elsewhere(false);
-            inbox.addFirst(Genesis.commands(hosts, world.clock().monotonicNanos(), observer::ready));
+            inbox.addFirst(Genesis.commands(hosts, world.clock(), observer::ready));
         });
         tick();
     }

@@ -1,6 +1,7 @@
 package io.windlass.features.queue;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.groups.Bury;
 import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.Leave;
@@ -14,6 +15,8 @@ import io.windlass.features.queue.state.index.IndexNode;
 import io.windlass.features.queue.state.index.LaneIndex;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Roster;
+import io.windlass.features.queue.state.membership.RosterEntry;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.ForgetFragments;
@@ -26,6 +29,7 @@ import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
 import io.windlass.kernel.feature.Causes;
+import io.windlass.kernel.feature.CommittedViewFeature;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.feature.EvictingFeature;
@@ -37,6 +41,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +52,7 @@ import java.util.stream.Stream;
 /** The part of the queue's feature that its leader runs by itself. */
 interface QueueDueWork
         extends GenesisFeature<Topics>,
+                CommittedViewFeature<Topics>,
                 ScheduledFeature<Topics>,
                 EvictingFeature<Topics>,
                 LogReadingFeature<Topics>,
@@ -66,6 +72,18 @@ interface QueueDueWork
     @Override
     default Causes<Topics> causes(List<Causes.Log<Topics>> group) {
         return new QueueCauses(group, new TransactionCauses(group, founded(group.size())));
+    }
+
+    @Override
+    default Topics decidedState(TableSource source, Topics committed) {
+        Topics decided = state(source);
+        decided.readers.useSessionsOf(committed.readers);
+        return decided;
+    }
+
+    @Override
+    default void lead(Topics committed, long nowNanos) {
+        committed.readers.sessions().lead(nowNanos);
     }
 
     @Override
@@ -135,11 +153,24 @@ interface QueueDueWork
     }
 
     private static void groups(ConsumerGroups groups, Deadlines deadlines, List<Command<Topics>> due) {
-        groups.byDeadline.due(deadlines, DUE_MAX).forEach(group -> due.add(atDeadline(groups, group)));
+        for (Group group : groups.byDeadline.due(deadlines, DUE_MAX)) {
+            // A new leader grants the phase of a rebalance its whole time again.
+            long phaseNanos = group.roster()
+                    .filter(one -> one.counts().kafka() > 0)
+                    .map(Roster::rebalanceNanos)
+                    .orElse(0L);
+            if (deadlines.isDue(groups.sessions().ledSinceNanos() + phaseNanos)) {
+                due.add(atDeadline(groups, group));
+            }
+        }
         Map<Integer, List<String>> silent = new LinkedHashMap<>();
         for (GroupMember member : groups.membersByEnd.due(deadlines, DUE_MAX)) {
             silent.computeIfAbsent(member.id().group(), none -> new ArrayList<>())
                     .add(member.id().member());
+        }
+        for (Id128 id : groups.sessions().due(deadlines, DUE_MAX)) {
+            RosterEntry entry = groups.entries.rows().get(id);
+            silent.computeIfAbsent(entry.group(), none -> new ArrayList<>()).add(entry.member());
         }
         silent.forEach((number, members) -> groups.byNumber
                 .between(number, number, 1)

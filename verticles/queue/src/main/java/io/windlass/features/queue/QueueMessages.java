@@ -5,7 +5,6 @@ import io.windlass.features.queue.compaction.Compacted;
 import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.AcknowledgeBound;
 import io.windlass.features.queue.groups.Acknowledged;
-import io.windlass.features.queue.groups.AllowLargeGroups;
 import io.windlass.features.queue.groups.Assign;
 import io.windlass.features.queue.groups.Assigned;
 import io.windlass.features.queue.groups.Beat;
@@ -30,12 +29,15 @@ import io.windlass.features.queue.groups.MemberReplaced;
 import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.groups.OffsetsForgotten;
 import io.windlass.features.queue.groups.OffsetsSet;
+import io.windlass.features.queue.groups.OpenRoster;
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.groups.ReserveMemberId;
 import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.groups.Seen;
 import io.windlass.features.queue.groups.SetOffsets;
+import io.windlass.features.queue.groups.StoreAssignment;
 import io.windlass.features.queue.groups.Take;
 import io.windlass.features.queue.groups.Taken;
 import io.windlass.features.queue.outbox.OutboxCommand;
@@ -138,7 +140,9 @@ final class QueueMessages {
             AppendFragment.class,
             ForgetFragments.class,
             ArchiveSentIds.class,
-            AllowLargeGroups.class,
+            OpenRoster.class,
+            ReserveMemberId.class,
+            StoreAssignment.class,
             EvictProducers.class,
             CoordinatorCommand.class,
             ParticipantCommand.class,
@@ -189,7 +193,9 @@ final class QueueMessages {
             AppendFragment.FragmentAppended.class,
             ForgetFragments.FragmentsForgotten.class,
             ArchiveSentIds.SentIdsArchived.class,
-            AllowLargeGroups.LargeGroupsAllowed.class,
+            OpenRoster.RosterOpened.class,
+            ReserveMemberId.MemberIdReserved.class,
+            StoreAssignment.AssignmentStored.class,
             EvictProducers.ProducersEvicted.class,
             CoordinatorEvent.class,
             ParticipantEvent.class,

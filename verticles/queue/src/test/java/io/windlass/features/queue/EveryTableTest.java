@@ -67,7 +67,7 @@ class EveryTableTest {
                 "open-transactions staged-offsets offset-committers",
                 () -> user.queue.run(user.broker.transactions().abort(0, session.producer(), session.epoch())));
         user.queue.submit(new Verb.Intent<>(jobs.route(), new SkipOffsets(1, jobs)));
-        empties("group-members", () -> settle(Duration.ofMinutes(1)));
+        empties("group-members roster-entries", () -> settle(Duration.ofMinutes(1)));
         empties("transactional-ids enlistments queue-producers", this::runShortOfMemory);
         empties("reader-groups group-progress open-keys dead-letters", () -> {
             call("DELETE /v1/groups/{group}", "group", "workers");

@@ -68,16 +68,19 @@ public interface ReaderGroups<S> {
     /** The code with which a request was refused for one of its partitions. */
     record Refusal(Broker.NamedPartition lane, String code) {}
 
+    /** Reserves the id of a new member that is not static; empty during an upgrade, when it joins at once. */
+    Optional<Verb.Intent<S>> reserve(Joining joining);
+
     /** Joins a group, or joins it again. */
     Verb.Intent<S> join(Joining joining);
 
-    /** Waits until all members have joined, and returns the new generation. */
+    /** Waits until all members have joined, and returns the new generation. Only its leader gets all members. */
     Verb.Inquiry<S> joined(MemberId member, long waitNanos, Consumer<GroupState> receiver);
 
     /** Stores the partition assignments that the group leader computed. */
     Verb.Intent<S> assign(MemberId leader, List<MemberState> assignments);
 
-    /** Waits until the group leader has sent the assignments. */
+    /** Waits until the group leader has sent the assignments, and returns the group with this member. */
     Verb.Inquiry<S> assigned(MemberId member, long waitNanos, Consumer<GroupState> receiver);
 
     /** Records a member's heartbeat. */
@@ -100,7 +103,7 @@ public interface ReaderGroups<S> {
      */
     Plan<S> committed(GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Committed>> receiver);
 
-    /** Describes the named groups, or all groups if {@code names} is empty. */
+    /** Describes the named groups, or all groups without their members if {@code names} is empty. */
     Plan<S> groups(int tenant, List<String> names, Consumer<List<GroupState>> receiver);
 
     /** Deletes an empty group and its offsets. */

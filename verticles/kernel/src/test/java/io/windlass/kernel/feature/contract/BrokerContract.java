@@ -52,7 +52,10 @@ final class BrokerContract {
             case 4 -> submit(live, broker.beat(member));
             case 5 -> submit(live, broker.leave(group, List.of(id, "stranger")));
             case 6 -> run(live, broker.commit(member, List.of(committed(random)), none -> {}));
-            case 7 -> submit(live, broker.numberProducer(0));
+            case 7 -> {
+                submit(live, broker.numberProducer(0));
+                broker.reserve(joining(member, bytes, random)).ifPresent(intent -> submit(live, intent));
+            }
             case 8 -> run(live, broker.removeGroup(group));
             case 9, 10 -> append(broker, live, random);
             case 11 -> run(live, broker.forget(group, List.of(committed(random).lane()), none -> {}));

@@ -13,6 +13,12 @@ final class Causes {
     /** Returns how many of {@code events}, from the first on, the outcome of its cause makes. */
     static <S> int check(Outcome<S> again, List<Event<S>> events) {
         List<Event<S>> made = again instanceof Outcome.Logged<S> logged ? logged.events() : List.of();
+        // A replay accepts the fallback too.
+        if (again instanceof Outcome.Logged<S> logged
+                && !logged.fallback().isEmpty()
+                && !made.get(0).equals(events.get(0))) {
+            made = logged.fallback();
+        }
         int count = Math.max(1, Math.min(made.size(), events.size()));
         assertEquals(events.subList(0, count), made, () -> "the cause of an event comes to " + again);
         return count;

@@ -4,15 +4,14 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
-import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.Optional;
+import java.util.List;
 
 /**
- * A member's heartbeat.
+ * A member's heartbeat. It renews the session in the leader's memory; only format 4 logs it.
  *
  * @param generation the member's generation; negative to skip the check
  */
@@ -21,12 +20,14 @@ public record Beat(Group.Id group, String member, int generation) implements Fre
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
-        Optional<GroupMember> known = state.readers.member(found, member);
-        if (known.isEmpty()) {
+        if (!state.readers.isMember(found, member)) {
             return Outcome.refused(state.readers.stranger(found, member));
         }
-        if (known.get().isSeenLongAgo(moment.timeNanos())) {
-            return Outcome.logged(new Seen(this));
+        if (found.roster().isEmpty()) {
+            return OpenRoster.before(found, List.of(), List.of(new Seen(this)), answer(state));
+        }
+        if (generation < 0 || generation == found.state().generation()) {
+            state.readers.renew(found, member, moment);
         }
         return Outcome.answered(answer(state));
     }
@@ -37,7 +38,7 @@ public record Beat(Group.Id group, String member, int generation) implements Fre
         if (generation < 0) {
             return Logs.DONE;
         }
-        return MemberCheck.refusal(state.readers, found, member, generation)
+        return MemberCheck.refusal(state.readers, found, member, generation, Group.Phase.JOINING)
                 .map(Answer::rejected)
                 .orElse(Logs.DONE);
     }

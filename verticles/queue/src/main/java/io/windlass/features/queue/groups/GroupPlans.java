@@ -13,6 +13,7 @@ import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
@@ -173,11 +174,16 @@ public final class GroupPlans {
         Group.Id group = all.group();
         int coordinator = logs.of(group.group());
         List<SetOffsets.Offset> local = parts.getOrDefault(coordinator, List.of());
-        Map<Integer, QueueCommand> commands = new LinkedHashMap<>();
+        Map<Integer, SetOffsets> commands = new LinkedHashMap<>();
         commands.put(coordinator, new SetOffsets(group, all.member(), all.generation(), local));
         parts.forEach((log, part) -> commands.putIfAbsent(log, new SetOffsets(group, "", SetOffsets.ACCEPTED, part)));
         List<Document> told = offsets.stream().map(GroupPlans::document).toList();
-        return Logs.submit(commands).map(answers -> Answer.done(out -> out.list("offsets", told)));
+        return Plan.each(commands.keySet(), log -> submitInPieces(log, commands.get(log)))
+                .map(answers -> Answer.done(out -> out.list("offsets", told)));
+    }
+
+    private static Step<Topics, List<Answer>> submitInPieces(int log, SetOffsets commit) {
+        return Plan.each(commit.pieces(), piece -> Plan.submit(Route.at(log), piece));
     }
 
     private static Document document(SetOffsets.Offset offset) {

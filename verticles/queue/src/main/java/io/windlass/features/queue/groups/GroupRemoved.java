@@ -13,6 +13,7 @@ import java.util.List;
 public record GroupRemoved(RemoveGroup cause, List<Progress.Id> progress) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
+        state.readers.entries.removeAll(state.readers.group(cause.group()));
         state.readers.groups.remove(cause.group());
         progress.forEach(state.readers::forget);
     }

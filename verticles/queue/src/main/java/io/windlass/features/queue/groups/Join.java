@@ -6,7 +6,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
-import io.windlass.features.queue.state.membership.Protocols;
+import io.windlass.features.queue.state.membership.Roster;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -35,10 +35,12 @@ public record Join(
         String sharing,
         List<GroupMember.Protocol> protocols)
         implements GroupCommand, AddsRows {
-    /** A join reads all members, so its time bounds their number and the sum of their subscriptions. */
-    private static final int MEMBERS_MAX = 1_000;
+    private static final int FORMAT_4_MEMBERS_MAX = 200;
+    private static final int FORMAT_4_BYTES_MAX = 32_768;
 
-    private static final int GROUP_BYTES_MAX = 8 << 20;
+    /** The row of a group names the strategies of all its members. */
+    private static final int GROUP_PROTOCOLS_MAX = 100;
+
     private static final int PROTOCOLS_MAX = 10;
     private static final int HEAD_BYTES = 1_024;
     private static final int NAME_BYTES_MAX = 256;
@@ -60,8 +62,7 @@ public record Join(
                 .member(found, member)
                 .map(known -> size(known.protocols()))
                 .orElse(0);
-        boolean hasPlace = free > 0
-                || (state.readers.groups.contains(group) && found.members().isEmpty());
+        boolean hasPlace = free > 0 || (state.readers.groups.contains(group) && found.size() == 0);
         return hasReserve || (hasPlace && size(protocols) <= Math.max(free, GroupMember.SMALL_BYTES));
     }
 
@@ -69,64 +70,64 @@ public record Join(
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
         Optional<GroupMember> before = state.readers.member(found, member);
-        if (before.isEmpty() && !isNew) {
+        boolean hasId =
+                before.isPresent() || state.readers.entries.find(found, member).isPresent();
+        if (!hasId && !isNew) {
             return Outcome.refused(state.readers.stranger(found, member));
         }
         Optional<GroupMember> twin = state.readers.twin(found, member).filter(one -> !isByHttp());
-        List<GroupMember> others = state.readers
-                .members(found)
-                .filter(one -> !one.id().member().equals(member) && !twin.equals(Optional.of(one)))
-                .toList();
-        long bytes = size(protocols)
-                + others.stream().mapToLong(one -> size(one.protocols())).sum();
-        if (isTooLarge() || others.size() >= MEMBERS_MAX || bytes > GROUP_BYTES_MAX) {
-            return Outcome.refused(QueueRejection.GROUP_FULL);
+        Roster all = state.readers.roster(found);
+        Roster others = before.or(() -> twin).map(one -> all.counting(one, -1)).orElse(all);
+        Optional<QueueRejection> refusal = refusal(found, others);
+        if (refusal.isPresent()) {
+            return Outcome.refused(refusal.get());
         }
-        if (!fits(found, others)) {
-            return Outcome.refused(QueueRejection.PROTOCOL_DIFFERS);
+        if (before.filter(one -> one.isByHttp() != isByHttp()).isPresent()) {
+            return Outcome.refused(isByHttp() ? QueueRejection.MEMBER_DOUBLED : QueueRejection.MEMBER_UNKNOWN);
         }
-        Outcome<Topics> outcome = twin.isPresent() ? succeed(found, twin.get()) : enter(found, before, state);
-        boolean isLarge = others.size() >= AllowLargeGroups.MEMBERS_ABOVE
-                || size(protocols) > AllowLargeGroups.SUBSCRIPTION_BYTES_ABOVE;
-        return isLarge ? new AllowLargeGroups(group).before(outcome, state) : outcome;
+        if (before.isPresent() && isKnown(found, before.get(), state)) {
+            return Outcome.answered(answer());
+        }
+        Optional<GroupMember> alike = twin.filter(one -> suits(found, one));
+        Event<Topics> event =
+                alike.isPresent() ? new MemberReplaced(this, alike.get().id().member()) : new Joined(this);
+        List<Event<Topics>> inFormat4 =
+                twin.isPresent() && alike.isEmpty() ? List.of(left(twin.get()), event) : List.of(event);
+        boolean isLarge = others.size() >= FORMAT_4_MEMBERS_MAX || size(protocols) > FORMAT_4_BYTES_MAX;
+        return OpenRoster.before(found, List.of(event), isLarge ? List.of() : inFormat4, answer());
     }
 
-    private Outcome<Topics> enter(Group found, Optional<GroupMember> before, Topics state) {
-        return before.isPresent() && isKnown(found, before.get(), state)
-                ? Outcome.answered(Answer.done(out -> out.text("member", member)))
-                : Outcome.logged(new Joined(this));
+    Answer answer() {
+        return Answer.done(out -> out.text("member", member));
     }
 
-    /**
-     * A static member that has restarted takes its place at once; with its assignment, if that
-     * still suits it.
-     */
-    private Outcome<Topics> succeed(Group found, GroupMember twin) {
-        String old = twin.id().member();
+    private Left left(GroupMember twin) {
+        List<String> gone = List.of(twin.id().member());
+        return new Left(new Leave(group, gone, /* isForSilence= */ false), gone);
+    }
+
+    /** Whether a static member that has restarted can keep the assignment of its earlier process. */
+    private boolean suits(Group found, GroupMember twin) {
+        GroupMember own = made(found, 0, 0);
         String protocol = found.state().protocol();
-        boolean isAlike = found.state().phase() == Group.Phase.STABLE
+        return found.state().phase() == Group.Phase.STABLE
                 && found.state().type().equals(sharing)
-                && names(protocols).equals(names(twin.protocols()))
-                && Assignment.topics(made(found, 0, 0).metadata(protocol))
-                        .equals(Assignment.topics(twin.metadata(protocol)));
-
-        Leave leave = new Leave(group, List.of(old), /* isForSilence= */ false);
-        List<Event<Topics>> rebalance = List.of(new Left(leave, leave.members()), new Joined(this));
-        // A log of format 2 has the rebalance in both cases.
-        return isAlike
-                ? new Outcome.Logged<>(List.of(new MemberReplaced(this, old)), rebalance)
-                : new Outcome.Logged<>(rebalance);
+                && own.protocolNames().equals(twin.protocolNames())
+                && Assignment.topics(own.metadata(protocol)).equals(Assignment.topics(twin.metadata(protocol)));
     }
 
-    private static List<String> names(List<GroupMember.Protocol> protocols) {
-        return protocols.stream().map(GroupMember.Protocol::name).toList();
-    }
-
-    private boolean isTooLarge() {
-        return member.isEmpty()
-                || Stream.of(member, client, sharing).anyMatch(Join::isLong)
-                || protocols.isEmpty()
-                || protocols.size() > PROTOCOLS_MAX;
+    /** The reason why the member cannot be in a group with the {@code others}. */
+    Optional<QueueRejection> refusal(Group found, Roster others) {
+        GroupMember own = made(found, 0, 0);
+        if (protocols.isEmpty() || !fits(found, own, others)) {
+            return Optional.of(QueueRejection.PROTOCOL_DIFFERS);
+        }
+        boolean isTooLarge = member.isEmpty()
+                || protocols.size() > PROTOCOLS_MAX
+                || Stream.concat(Stream.of(member, client, sharing), own.protocolNames().stream())
+                        .anyMatch(Join::isLong)
+                || others.counting(own, 1).protocols().size() > GROUP_PROTOCOLS_MAX;
+        return isTooLarge ? Optional.of(QueueRejection.GROUP_FULL) : Optional.empty();
     }
 
     private static int size(List<GroupMember.Protocol> protocols) {
@@ -135,24 +136,19 @@ public record Join(
                 .sum();
     }
 
-    /** Names are limited so that a group's row can list all its members. */
     private static boolean isLong(String name) {
         return name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX;
     }
 
     /** Whether the member shares a protocol type and an assignment strategy with the others. */
-    private boolean fits(Group found, List<GroupMember> all) {
-        GroupMember own = made(found, 0, 0);
-        if (all.stream().anyMatch(one -> Sharing.of(one) != Sharing.of(own))) {
+    private boolean fits(Group found, GroupMember own, Roster others) {
+        if (others.size() > 0 && others.sharing() != Sharing.of(own)) {
             return false;
         }
-        List<GroupMember> others = all.stream().filter(one -> !one.isByHttp()).toList();
         return isByHttp()
-                || others.isEmpty()
+                || others.counts().kafka() == 0
                 || (found.state().type().equals(sharing)
-                        && Protocols.common(Stream.concat(Stream.of(own), others.stream())
-                                        .toList())
-                                .isPresent());
+                        && own.protocolNames().stream().anyMatch(others::isCommon));
     }
 
     /** Whether this rejoin needs no rebalance. A leader requests one by rejoining. */
@@ -161,10 +157,8 @@ public record Join(
         if (isByHttp()) {
             return isSame && found.isShared(state.changes());
         }
-        int generation = found.state().generation();
         return isSame
                 && found.state().phase() != Group.Phase.JOINING
-                && before.generation() == generation
                 && (found.state().phase() == Group.Phase.SYNCING
                         || !found.state().leader().equals(member));
     }

@@ -20,11 +20,13 @@ public record Joined(Join cause) implements QueueEvent {
         Group typed = cause.isByHttp()
                 ? group
                 : group.with(group.state().with(cause.sharing(), group.state().leader()));
-        state.readers.join(typed, before.map(one -> made.with(one.assignment())).orElse(made), moment);
+        state.readers
+                .rebalance(typed, moment)
+                .join(before.map(one -> made.with(one.assignment())).orElse(made));
     }
 
     @Override
     public Answer answer(Topics state, Moment moment) {
-        return Answer.done(out -> out.text("member", cause.member()));
+        return cause.answer();
     }
 }

@@ -7,13 +7,13 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
-/** Members that did not rejoin in time were evicted. */
+/** A phase of a rebalance has reached its deadline, and the late members were evicted. */
 @Message(value = 0x088B, format = 2)
 public record JoiningEnded(EndJoining cause, List<String> late) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
-        String why = "member " + late.get(0) + " did not join again in time";
-        state.readers.leave(state.readers.group(cause.group()), late, why, moment);
+        String why = late.isEmpty() ? "" : "member " + late.get(0) + " did not join again in time";
+        state.readers.rebalance(state.readers.group(cause.group()), moment).expire(late, why);
     }
 
     @Override

@@ -20,10 +20,20 @@ public record Leave(Group.Id group, List<String> members, boolean isForSilence) 
                 .distinct()
                 .filter(id -> isGone(state.readers, found, id, moment))
                 .toList();
-        return gone.isEmpty() ? Outcome.refused(QueueRejection.MEMBER_UNKNOWN) : Outcome.logged(new Left(this, gone));
+        if (!gone.isEmpty()) {
+            return Outcome.logged(new Left(this, gone));
+        }
+        return Outcome.refused(
+                members.size() == 1 ? state.readers.stranger(found, members.get(0)) : QueueRejection.MEMBER_UNKNOWN);
     }
 
     private boolean isGone(ConsumerGroups readers, Group found, String id, Moment moment) {
+        if (found.roster().isPresent()) {
+            return readers.entries
+                    .find(found, id)
+                    .filter(entry -> !isForSilence || readers.sessions().hasEnded(entry, moment.timeNanos()))
+                    .isPresent();
+        }
         return readers.member(found, id)
                 .filter(one -> !isForSilence || one.endsAtNanos() <= moment.timeNanos())
                 .isPresent();

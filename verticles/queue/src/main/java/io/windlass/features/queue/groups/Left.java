@@ -14,7 +14,7 @@ public record Left(Leave cause, List<String> gone) implements QueueEvent {
     public void evolve(Topics state, Moment moment) {
         String first = "member " + gone.get(0) + (gone.size() == 1 ? "" : " and others");
         String why = first + (cause.isForSilence() ? " was silent" : " has left");
-        state.readers.leave(state.readers.group(cause.group()), gone, why, moment);
+        state.readers.rebalance(state.readers.group(cause.group()), moment).leave(gone, why);
     }
 
     @Override

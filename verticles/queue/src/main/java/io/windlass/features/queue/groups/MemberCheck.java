@@ -17,25 +17,27 @@ final class MemberCheck {
      */
     static Optional<QueueRejection> commitRefusal(ConsumerGroups readers, Group group, String member, int generation) {
         if (member.isEmpty()) {
-            boolean isShared = readers.members(group).anyMatch(one -> !one.isByHttp());
+            boolean isShared = readers.roster(group).counts().kafka() > 0;
             return isShared ? Optional.of(QueueRejection.GROUP_HAS_MEMBERS) : Optional.empty();
         }
-        boolean isLast = group.state().phase() == Group.Phase.JOINING
-                && readers.member(group, member).isPresent()
-                && generation == group.state().generation();
-        return isLast ? Optional.empty() : refusal(readers, group, member, generation);
+        if (!readers.groups.contains(group.id())) {
+            return Optional.of(QueueRejection.GENERATION_OVER);
+        }
+        // Format 4 takes a commit in every phase.
+        return refusal(readers, group, member, generation, Group.Phase.SYNCING)
+                .filter(why -> why != QueueRejection.GROUP_REBALANCING
+                        || group.roster().isPresent());
     }
 
-    /** The reason why a member may not act for a generation. */
-    static Optional<QueueRejection> refusal(ConsumerGroups readers, Group group, String member, int generation) {
-        if (readers.member(group, member).isEmpty()) {
+    /** The reason to refuse a member's request, which the phase {@code barred} does not allow. */
+    static Optional<QueueRejection> refusal(
+            ConsumerGroups readers, Group group, String member, int generation, Group.Phase barred) {
+        if (!readers.isMember(group, member)) {
             return Optional.of(readers.stranger(group, member));
         }
-        if (group.state().phase() == Group.Phase.JOINING) {
-            return Optional.of(QueueRejection.GROUP_REBALANCING);
+        if (generation != group.state().generation()) {
+            return Optional.of(QueueRejection.GENERATION_OVER);
         }
-        return generation == group.state().generation()
-                ? Optional.empty()
-                : Optional.of(QueueRejection.GENERATION_OVER);
+        return group.state().phase() == barred ? Optional.of(QueueRejection.GROUP_REBALANCING) : Optional.empty();
     }
 }

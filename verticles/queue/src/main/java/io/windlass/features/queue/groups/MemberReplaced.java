@@ -19,11 +19,11 @@ public record MemberReplaced(Join cause, String old) implements QueueEvent {
         Group group = state.readers.group(cause.group());
         GroupMember before = state.readers.member(group, old).orElseThrow();
         GroupMember made = cause.made(group, before.generation(), moment.timeNanos());
-        state.readers.replace(group, old, made.with(before.assignment()).seen(moment.timeNanos()));
+        state.readers.rebalance(group, moment).replace(old, made.with(before.assignment()));
     }
 
     @Override
     public Answer answer(Topics state, Moment moment) {
-        return Answer.done(out -> out.text("member", cause.member()));
+        return cause.answer();
     }
 }

@@ -28,7 +28,7 @@ public record OffsetsSet(SetOffsets cause, List<Progress> progress) implements Q
         Group group = readers.group(cause.group());
         if (cause.generation() == SetOffsets.ACCEPTED) {
             progress.forEach(one -> readers.retain(cause.group(), one.id().lane(), moment));
-        } else if (group.members().isEmpty()) {
+        } else if (group.size() == 0) {
             readers.put(group.with(group.state().empty(moment.timeNanos())));
         }
         progress.forEach(readers::reset);

@@ -29,7 +29,7 @@ public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean is
         if (isForSilence && found.get().state().deadlineAtNanos() > moment.timeNanos()) {
             return UNCHANGED;
         }
-        return found.get().members().isEmpty()
+        return found.get().size() == 0
                 ? Outcome.logged(new GroupRemoved(this, own(state, found.get())))
                 : Outcome.refused(QueueRejection.GROUP_HAS_MEMBERS);
     }

@@ -20,7 +20,7 @@ public record ReviseQueue(int format) implements FreeingCommand {
                         && outcome instanceof Outcome.Logged<Topics> logged
                         && logged.fallback().isEmpty()
                         && !logged.events().contains(revised)
-                ? new Outcome.Logged<>(logged.behind(revised).events(), logged.events())
+                ? new Outcome.Logged<>(logged.behind(revised).events(), logged.events(), logged.answer())
                 : outcome;
     }
 

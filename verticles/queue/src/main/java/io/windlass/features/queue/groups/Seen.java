@@ -8,7 +8,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
-/** A heartbeat renewed a member's session. */
+/** A heartbeat renewed a member's session, in a group of format 4. */
 @Message(value = 0x0889, format = 2)
 public record Seen(Beat cause) implements QueueEvent {
     @Override

@@ -32,6 +32,8 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
     static final int ACCEPTED = -2;
 
     private static final int NOTE_CHARS_MAX = 4_096;
+    private static final int OFFSET_BYTES = 100;
+    private static final int PIECE_BYTES = 500_000;
 
     /**
      * An offset in a partition.
@@ -89,6 +91,26 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
         return new SetOffsets(group, "", -1, offsets);
     }
 
+    /** Divides the commit into commands whose events fit into a frame of the log; at least one. */
+    List<SetOffsets> pieces() {
+        List<SetOffsets> pieces = new ArrayList<>();
+        int from = 0;
+        do {
+            int to = from;
+            for (int bytes = 0; to < offsets.size() && bytes < PIECE_BYTES; to++) {
+                bytes += loggedBytes(offsets.get(to));
+            }
+            pieces.add(new SetOffsets(group, member, generation, List.copyOf(offsets.subList(from, to))));
+            from = to;
+        } while (from < offsets.size());
+        return pieces;
+    }
+
+    /** The event has the note twice, and a character takes up to three bytes. */
+    private int loggedBytes(Offset offset) {
+        return OFFSET_BYTES + offset.topic.length() + 3 * (group.group().length() + 2 * offset.note.length());
+    }
+
     /** Without a reserve, a group commits only where it has an offset, and with no longer note. */
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
@@ -109,6 +131,7 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
+        state.readers.renew(found, member, moment);
         List<Progress> all = new ArrayList<>();
         for (Offset offset : offsets) {
             Optional<QueueRejection> wrong = offset.refusal(state, group.tenant());

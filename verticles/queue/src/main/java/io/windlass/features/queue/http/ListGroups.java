@@ -60,10 +60,8 @@ public record ListGroups(
                     .groupsByName
                     .after(wanted.tenant, Optional.empty(), wanted.cursor)
                     .filter(group -> all.of(group.id().group()) == log)
-                    .map(group -> new Listed(
-                            group.id().group(),
-                            group.state().phase().told(),
-                            group.members().size()))
+                    .map(group ->
+                            new Listed(group.id().group(), group.state().phase().told(), group.size()))
                     .limit(wanted.limit + 1L)
                     .toList();
         }

@@ -145,8 +145,8 @@ record LogSource(Unpacker unpacker) implements PollSource {
         @Override
         public Finding<Topics> ask(Topics rows, Moment now, Consumer<Boolean> hasNews) {
             Group group = rows.readers.group(assignment.group().id());
-            boolean isRebalanced = !group.members().isEmpty()
-                    && !group.state().equals(assignment.group().state());
+            boolean isRebalanced =
+                    group.size() > 0 && !group.state().equals(assignment.group().state());
             if (isRebalanced || !reaches(rows, assignment, log, now).isEmpty()) {
                 return Lookup.done(hasNews, true);
             }

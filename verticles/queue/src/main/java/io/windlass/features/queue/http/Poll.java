@@ -86,7 +86,7 @@ public final class Poll {
                         .filter(rows.spreads::isHome)
                         .ifPresent(topic -> sizes.put(name, topic.terms().partitions()));
             }
-            return new Standing(group, rows.readers.member(group, member), group.isShared(rows.changes()), sizes);
+            return new Standing(group, rows.readers.withSession(group, member), group.isShared(rows.changes()), sizes);
         }
     }
 
@@ -146,7 +146,7 @@ public final class Poll {
             return Plan.submit(Route.at(coordinator), join).then(this::round);
         }
         // Once only: the clock of this node may be ahead of the coordinator's.
-        if (!hasBeaten && member.get().isSeenLongAgo(nowNanos)) {
+        if (!hasBeaten && PollRequest.needsHeartbeat(member.get(), nowNanos)) {
             hasBeaten = true;
             Beat beat = new Beat(request.group(), request.member(), -1);
             return Plan.submit(Route.at(coordinator), beat)

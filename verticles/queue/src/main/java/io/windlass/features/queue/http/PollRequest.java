@@ -51,8 +51,15 @@ public record PollRequest(
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** The session timeout of HTTP members. */
-    private static final GroupMember.Times TIMES = new GroupMember.Times(10 * NANOS_PER_SECOND, 0);
+    /** A poll sends no heartbeat so soon after another. */
+    private static final long HEARTBEAT_NANOS = 250 * NANOS_PER_MILLI;
+
+    /** The session of an HTTP member lasts for at least 10 seconds after each poll. */
+    private static final GroupMember.Times TIMES = new GroupMember.Times(10 * NANOS_PER_SECOND + HEARTBEAT_NANOS, 0);
+
+    static boolean needsHeartbeat(GroupMember member, long nowNanos) {
+        return member.seen(nowNanos).endsAtNanos() - member.endsAtNanos() > HEARTBEAT_NANOS;
+    }
 
     long waitNanos() {
         return waitMs * NANOS_PER_MILLI;

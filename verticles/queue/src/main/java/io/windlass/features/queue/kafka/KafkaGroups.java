@@ -6,6 +6,7 @@ import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.Leave;
+import io.windlass.features.queue.groups.ReserveMemberId;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Logs;
@@ -14,6 +15,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Roster;
 import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -41,6 +43,9 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /** After an hour a waiting member is told to join again. */
+    private static final long WAIT_NANOS_MAX = 3_600_000 * NANOS_PER_MILLI;
+
     private final SharedTable.Source tables;
     private final Spreading spreading;
 
@@ -54,21 +59,31 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     @Override
+    public Optional<Verb.Intent<Topics>> reserve(Joining joining) {
+        return tables.writes(5)
+                ? Optional.of(
+                        new Verb.Intent<>(coordinator(joining.member().group()), ReserveMemberId.of(command(joining))))
+                : Optional.empty();
+    }
+
+    @Override
     public Verb.Intent<Topics> join(Joining joining) {
+        return new Verb.Intent<>(coordinator(joining.member().group()), command(joining));
+    }
+
+    private static Join command(Joining joining) {
         MemberId member = joining.member();
-        return new Verb.Intent<>(
-                coordinator(member.group()),
-                new Join(
-                        id(member.group()),
-                        member.id(),
-                        joining.isNew(),
-                        joining.client(),
-                        new GroupMember.Times(
-                                joining.sessionMillis() * NANOS_PER_MILLI, joining.rebalanceMillis() * NANOS_PER_MILLI),
-                        joining.type(),
-                        joining.protocols().stream()
-                                .map(one -> new GroupMember.Protocol(one.name(), Bytes.of(one.metadata())))
-                                .toList()));
+        return new Join(
+                id(member.group()),
+                member.id(),
+                joining.isNew(),
+                joining.client(),
+                new GroupMember.Times(
+                        joining.sessionMillis() * NANOS_PER_MILLI, joining.rebalanceMillis() * NANOS_PER_MILLI),
+                joining.type(),
+                joining.protocols().stream()
+                        .map(one -> new GroupMember.Protocol(one.name(), Bytes.of(one.metadata())))
+                        .toList());
     }
 
     @Override
@@ -81,7 +96,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
         return new Verb.Inquiry<>(coordinator(member.group()), new Await(member, false, waitNanos).into(receiver));
     }
 
-    /** Waits up to {@code waitNanos} for the end of the join phase, or else for the assignment. */
+    /** Waits for the end of the join phase, or else for the assignment: the phase's time plus {@code waitNanos}. */
     private record Await(MemberId member, boolean isJoining, long waitNanos) implements Lookup<Topics, GroupState> {
         @Override
         public boolean mayWait() {
@@ -99,19 +114,33 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
             // anyway: the member cannot learn that it must rejoin while it is still waiting.
             boolean isReady = isJoining
                     ? own.get().generation() <= group.state().generation()
-                    : group.state().phase() != Group.Phase.SYNCING;
+                    : group.state().phase() != Group.Phase.SYNCING
+                            || group.state().generation() != member.generation();
             if (isReady) {
-                return Lookup.done(found, state(committed.readers, group));
+                boolean assigns = isJoining && group.state().leader().equals(member.id());
+                return Lookup.done(found, state(group, assigns ? toAssign(committed.readers, group) : own.stream()));
             }
             // Each join changes the group's row, and must not wake all who have joined before.
-            Finding.News news = isJoining
-                    ? committed.readers.sessions.in(List.of(own.get().endsAtNanos()))
-                    : committed.readers.arrivals.in(List.of(group.number()));
-            return new Finding.Awaited<>(news, waitNanos, Answer.rejected(QueueRejection.GROUP_REBALANCING));
+            Finding.News news = committed
+                    .readers
+                    .entries
+                    .find(group, member.id())
+                    .map(entry -> committed.readers.entryChanges.in(List.of(entry.id())))
+                    .orElseGet(() -> committed.readers.arrivals.in(List.of(group.number())));
+            long nanos = waitNanos + group.roster().map(Roster::rebalanceNanos).orElse(0L);
+            return new Finding.Awaited<>(
+                    news, Math.min(nanos, WAIT_NANOS_MAX), Answer.rejected(QueueRejection.GROUP_REBALANCING));
         }
     }
 
-    private static GroupState state(ConsumerGroups readers, Group group) {
+    /** Leaves out a member that has come since the generation began, and has no subscription for its strategy. */
+    private static Stream<GroupMember> toAssign(ConsumerGroups readers, Group group) {
+        return readers.members(group)
+                .filter(one -> one.isByHttp()
+                        || one.protocolNames().contains(group.state().protocol()));
+    }
+
+    private static GroupState state(Group group, Stream<GroupMember> members) {
         String protocol = group.state().protocol();
         return new GroupState(
                 group.id().group(),
@@ -120,8 +149,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
                 group.state().type().isEmpty() ? CONSUMER : group.state().type(),
                 protocol,
                 group.state().leader(),
-                readers.members(group)
-                        .map(one -> new MemberState(
+                members.map(one -> new MemberState(
                                 one.id().member(),
                                 one.client(),
                                 one.metadata(protocol).buffer().duplicate(),
@@ -149,8 +177,9 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
 
     @Override
     public Verb.Intent<Topics> beat(MemberId member) {
-        return new Verb.Intent<>(
-                coordinator(member.group()), new Beat(id(member.group()), member.id(), member.generation()));
+        // Only members by HTTP may go without a generation.
+        int generation = member.generation() < 0 ? Integer.MAX_VALUE : member.generation();
+        return new Verb.Intent<>(coordinator(member.group()), new Beat(id(member.group()), member.id(), generation));
     }
 
     @Override
@@ -244,7 +273,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     private record FindGroup(Group.Id id) implements RowLookup<Topics, Optional<GroupState>> {
         @Override
         public Optional<GroupState> read(Topics rows, Moment now) {
-            return rows.readers.groups.find(id).map(group -> state(rows.readers, group));
+            return rows.readers.groups.find(id).map(group -> state(group, rows.readers.members(group)));
         }
     }
 
@@ -253,7 +282,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
         public List<GroupState> read(Topics rows, Moment now) {
             return rows.readers.byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
                     .filter(group -> group.id().tenant() == tenant)
-                    .map(group -> state(rows.readers, group))
+                    .map(group -> state(group, Stream.empty()))
                     .toList();
         }
     }

@@ -4,7 +4,10 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
-import io.windlass.features.queue.state.membership.Protocols;
+import io.windlass.features.queue.state.membership.Roster;
+import io.windlass.features.queue.state.membership.RosterEntries;
+import io.windlass.features.queue.state.membership.RosterEntry;
+import io.windlass.features.queue.state.membership.Sessions;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.state.membership.StickyAssignor;
 import io.windlass.features.queue.state.membership.TopicSizes;
@@ -18,14 +21,12 @@ import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -47,9 +48,10 @@ public final class ConsumerGroups {
 
     public final LongPolls<Progress.Id, Progress> moves = new LongPolls<>(Progress::id);
 
-    /** By the end of the session, since views see no names. The end of a join phase renews it. */
-    public final LongPolls<Long, GroupMember> sessions = new LongPolls<>(GroupMember::endsAtNanos);
+    public final RosterEntries entries;
+    public final LongPolls<Id128, RosterEntry> entryChanges = new LongPolls<>(RosterEntry::id);
 
+    private Sessions sessions = new Sessions();
     private final Topics topics;
 
     ConsumerGroups(TableSource source, Topics topics) {
@@ -65,7 +67,9 @@ public final class ConsumerGroups {
         this.membersByEnd = members.sortedBy(GroupMember::endsAtNanos);
         this.progressByGroup = progress.sortedBy(one -> one.id().group().high());
         this.progressByDeath = progress.sortedBy(Progress::deadAtNanos);
-        members.follow(sessions);
+        this.entries = new RosterEntries(RosterEntry.ROWS.in(source));
+        entries.rows().follow(sessions);
+        entries.rows().follow(entryChanges);
         groups.follow(arrivals);
         progress.follow(moves);
     }
@@ -73,11 +77,37 @@ public final class ConsumerGroups {
     /** The group with this name, or a new one that is not stored yet. */
     public Group group(Group.Id id) {
         return groups.find(id)
-                .orElseGet(() -> new Group(id, topics.next(Counter.GROUPS), Group.State.NEW, List.of(), List.of()));
+                .orElseGet(() -> new Group(
+                        id, topics.next(Counter.GROUPS), Group.State.NEW, List.of(), List.of(), Optional.empty()));
     }
 
-    public boolean mayBeLarge() {
-        return topics.count(Counter.LARGE_GROUPS) > 0;
+    public Sessions sessions() {
+        return sessions;
+    }
+
+    /** Shares the sessions: commands on these decided rows renew them, and the timer reads the committed rows. */
+    public void useSessionsOf(ConsumerGroups committed) {
+        sessions = committed.sessions;
+    }
+
+    /** Renews the session of a member, if its group has a roster. It changes no row, so a decision may call it. */
+    public void renew(Group group, String member, Moment moment) {
+        entries.find(group, member).ifPresent(entry -> sessions.renew(entry.id(), moment.timeNanos()));
+    }
+
+    /** A member with the end of its session, as far as this replica has heard. */
+    public Optional<GroupMember> withSession(Group group, String id) {
+        Optional<Long> end = entries.find(group, id).map(sessions::endsAtNanos);
+        return member(group, id).map(member -> end.map(member::endingAt).orElse(member));
+    }
+
+    /** The roster of a group, or for one of format 4 the sums over its members. */
+    public Roster roster(Group group) {
+        Roster roster = group.roster().orElse(Roster.EMPTY);
+        for (String id : group.members()) {
+            roster = roster.counting(member(group, id).orElseThrow(), 1);
+        }
+        return roster;
     }
 
     public void put(Group group) {
@@ -89,14 +119,20 @@ public final class ConsumerGroups {
         return members.find(new GroupMember.Id(group.number(), id));
     }
 
+    public boolean isMember(Group group, String id) {
+        return members.contains(new GroupMember.Id(group.number(), id));
+    }
+
     public Stream<GroupMember> members(Group group) {
-        return group.members().stream().map(id -> member(group, id).orElseThrow());
+        return Stream.concat(
+                        group.members().stream(), entries.all(group).stream().map(RosterEntry::member))
+                .flatMap(id -> member(group, id).stream());
     }
 
     /** The other member that has the {@code group.instance.id} of the member {@code id}. */
     public Optional<GroupMember> twin(Group group, String id) {
         Optional<String> instance = ReaderGroups.instance(id);
-        return group.members().stream()
+        return Stream.concat(group.members().stream(), entries.ofInstance(group, id).map(RosterEntry::member).stream())
                 .filter(other -> instance.isPresent()
                         && !other.equals(id)
                         && ReaderGroups.instance(other).equals(instance))
@@ -110,14 +146,10 @@ public final class ConsumerGroups {
         return twin(group, id).isPresent() ? QueueRejection.MEMBER_FENCED : QueueRejection.MEMBER_UNKNOWN;
     }
 
-    /** Gives a member the place of another, without a rebalance. */
-    public void replace(Group group, String old, GroupMember member) {
-        UnaryOperator<String> renamed = id -> id.equals(old) ? member.id().member() : id;
-        members.remove(new GroupMember.Id(group.number(), old));
-        members.put(member);
-        Group.State state = group.state();
-        put(group.withMembers(group.members().stream().map(renamed).toList())
-                .with(state.with(state.type(), renamed.apply(state.leader()))));
+    public Rebalance rebalance(Group group, Moment moment) {
+        return group.roster().isPresent()
+                ? new RosterRebalance(topics, group, moment)
+                : new Format4Rebalance(this, group, topics.changes(), moment.timeNanos());
     }
 
     /** The keys of the open messages of a progress, and its backlogs. */
@@ -209,69 +241,8 @@ public final class ConsumerGroups {
         return all;
     }
 
-    /** Adds or updates {@code member} and starts a rebalance. */
-    public void join(Group group, GroupMember member, Moment moment) {
-        members.put(member);
-        List<String> ids = new ArrayList<>(group.members());
-        boolean isNew = !ids.contains(member.id().member());
-        if (isNew) {
-            ids.add(member.id().member());
-        }
-        String why = (isNew ? " has come" : " has joined again");
-        rebalance(group.withMembers(ids), "member " + member.id().member() + why, moment);
-    }
-
-    /** Removes members, and starts a rebalance. */
-    public void leave(Group group, List<String> gone, String why, Moment moment) {
-        List<String> left = new ArrayList<>(group.members());
-        for (String id : gone) {
-            members.remove(new GroupMember.Id(group.number(), id));
-            left.remove(id);
-        }
-        rebalance(group.withMembers(left), why, moment);
-    }
-
-    /** Starts a rebalance, and completes the join phase at once if no member has to rejoin. */
-    private void rebalance(Group group, String why, Moment moment) {
-        long patience = members(group)
-                .filter(member -> !member.isByHttp())
-                .mapToLong(member -> member.times().rebalanceNanos())
-                .max()
-                .orElse(0);
-        boolean isBegun = group.state().phase() == Group.Phase.JOINING;
-        long deadline = isBegun ? group.state().deadlineAtNanos() : moment.timeNanos() + patience;
-        Group joining = group.with(group.state().in(Group.Phase.JOINING, deadline));
-        settle(joining.because(moment.timeNanos(), why), moment);
-    }
-
-    /** Ends the join phase if all Kafka members have rejoined. */
-    void settle(Group group, Moment moment) {
-        List<GroupMember> all = members(group).toList();
-        int next = group.state().generation() + 1;
-        List<GroupMember> joining =
-                all.stream().filter(member -> !member.isByHttp()).toList();
-        if (all.isEmpty()) {
-            Group.State ended = ended(group, next, Group.Phase.EMPTY, "", "");
-            put(group.with(ended.empty(moment.timeNanos())));
-        } else if (joining.isEmpty()) {
-            share(group, all);
-            put(group.with(ended(group, next, Group.Phase.STABLE, "", "")));
-        } else if (joining.stream().allMatch(member -> member.generation() == next)) {
-            joining.forEach(member -> members.put(member.seen(moment.timeNanos())));
-            String leader = joining.get(0).id().member();
-            String protocol = Protocols.common(joining).orElseThrow();
-            put(group.with(ended(group, next, Group.Phase.SYNCING, protocol, leader)));
-        } else {
-            put(group);
-        }
-    }
-
-    private Group.State ended(Group group, int generation, Group.Phase phase, String protocol, String leader) {
-        String type = leader.isEmpty() ? "" : group.state().type();
-        return new Group.State(generation, phase, type, protocol, leader, Long.MAX_VALUE, topics.changes());
-    }
-
-    private void share(Group group, List<GroupMember> all) {
+    /** Divides the partitions of their topics among members by HTTP. */
+    void share(Group group, List<GroupMember> all) {
         Map<String, List<String>> wanted = new TreeMap<>();
         Map<String, Assignment> before = new TreeMap<>();
         Map<String, Integer> partitions = new TreeMap<>();

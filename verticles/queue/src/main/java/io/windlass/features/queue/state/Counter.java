@@ -54,9 +54,6 @@ public record Counter(int kind, long value) {
     /** The number of logs with the added ones, once this log knows of any. */
     static final int ALL_LOGS = 18;
 
-    /** 1 once groups may be larger than in format 4. */
-    public static final int LARGE_GROUPS = 19;
-
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;
 

@@ -2,6 +2,7 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.RosterEntry;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.ports.memory.Holder;
@@ -33,6 +34,8 @@ public final class RowHolders {
             return Optional.of(group.id().holder());
         } else if (row instanceof GroupMember member) {
             return ofGroup(member.id().group());
+        } else if (row instanceof RosterEntry entry) {
+            return ofGroup(entry.group());
         } else if (row instanceof Progress progress) {
             return ofGroup(progress.id());
         } else if (row instanceof OpenKeys keys) {

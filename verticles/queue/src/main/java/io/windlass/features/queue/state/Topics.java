@@ -5,6 +5,7 @@ import io.windlass.features.queue.state.index.BatchLocations;
 import io.windlass.features.queue.state.index.IndexPage;
 import io.windlass.features.queue.state.index.LaneIndex;
 import io.windlass.features.queue.state.index.StoredIndex;
+import io.windlass.features.queue.state.membership.RosterEntry;
 import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicConfig;
@@ -46,7 +47,7 @@ public final class Topics {
                     SendOutbox.TABLES,
                     Transactions.TABLES,
                     TimeBounds.TABLES,
-                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS))
+                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS, RosterEntry.ROWS))
             .flatMap(List::stream)
             .toList();
 

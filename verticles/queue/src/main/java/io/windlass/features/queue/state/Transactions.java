@@ -294,7 +294,7 @@ public final class Transactions {
     private void commit(Group.Id id, TopicPartition lane, Staged row, Moment moment) {
         ConsumerGroups readers = topics.readers;
         Group group = readers.group(id);
-        if (group.members().isEmpty()) {
+        if (group.size() == 0) {
             readers.retain(id, lane.id(), moment);
         }
         readers.reset(readers.progress(group, lane).committing(row.offset, row.note, lane));

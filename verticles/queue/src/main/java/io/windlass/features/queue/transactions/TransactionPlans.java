@@ -184,7 +184,7 @@ public final class TransactionPlans {
             Group group = rows.readers.group(
                     new Group.Id(member.group().tenant(), member.group().group()));
             if (rows.readers.member(group, member.id()).isEmpty()) {
-                return Optional.of(QueueRejection.MEMBER_UNKNOWN);
+                return Optional.of(rows.readers.stranger(group, member.id()));
             }
             return group.state().generation() == member.generation()
                     ? Optional.empty()

@@ -1,7 +1,6 @@
 package io.windlass.features.queue.groups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
@@ -11,7 +10,6 @@ import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.feature.contract.JsonText;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -42,17 +40,6 @@ class GroupLimitsTest {
     }
 
     @Test
-    void aGroupTakesAThousandMembersAndNeedsFormat5BeyondTwoHundred() {
-        for (int i = 0; i < 1_000; i++) {
-            assertEquals(i > 200, shop.state().readers.mayBeLarge());
-            assertInstanceOf(Answer.Accepted.class, submit(join("m".repeat(64) + i, Bytes.NONE)));
-        }
-
-        assertTrue(JsonText.of(submit(join("last", Bytes.NONE))).contains("group-full"));
-        assertEquals(1_000, shop.state().readers.group(GROUP).members().size());
-    }
-
-    @Test
     void subscriptionsAndAssignmentsOfAnySizeAreKeptAndFreed() {
         int generation = 0;
         for (int size : new int[] {10, 65_531, 65_532, 900_000, 10, 900_000}) {
@@ -67,20 +54,11 @@ class GroupLimitsTest {
             GroupMember member = readers.member(readers.group(GROUP), "m").orElseThrow();
             assertEquals(bytes, member.metadata("range"));
             assertEquals(bytes, member.assignment());
-            assertEquals(generation > 1, readers.mayBeLarge());
         }
         long held = memoryBytes();
         submit(new Leave(GROUP, List.of("m"), /* isForSilence= */ false));
         // The last chunk of the byte store stays.
         assertTrue(held - memoryBytes() > 1_600_000);
-    }
-
-    @Test
-    void theSubscriptionsOfAGroupAreBoundedAsASum() {
-        Bytes large = new Bytes(ByteBuffer.allocate(1_000_000));
-        for (int i = 0; i < 9; i++) {
-            assertEquals(i == 8, JsonText.of(submit(join("m" + i, large))).contains("group-full"));
-        }
     }
 
     private long memoryBytes() {

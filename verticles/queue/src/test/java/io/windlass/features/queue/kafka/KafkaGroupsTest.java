@@ -73,7 +73,7 @@ class KafkaGroupsTest {
         List<GroupState> told = new ArrayList<>();
         run.ask(broker.assigned(new MemberId(GROUP, "b", 2), 0, told::add).question());
         assertEquals("Stable", told.get(0).phase());
-        assertEquals(BYTES, told.get(0).members().get(1).assignment());
+        assertEquals(BYTES, told.get(0).members().get(0).assignment());
     }
 
     @Test
@@ -83,7 +83,7 @@ class KafkaGroupsTest {
         assign("a", 1);
         join("b", true);
         assertInstanceOf(Answer.Accepted.class, commit("a", 1, 7));
-        assertEquals("group-rebalancing", refusal(commit("a", 0, 8)));
+        assertEquals("generation-over", refusal(commit("a", 0, 8)));
         assertEquals("group-has-members", refusal(commit("", -1, 8)));
         join("a", false);
         assertEquals("generation-over", refusal(commit("a", 1, 8)));

@@ -5,10 +5,12 @@ import io.windlass.base.wire.Id128;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A consumer group, which assigns each partition to one member.
@@ -22,8 +24,9 @@ import java.util.List;
  * partitions and the group is stable at once.
  *
  * @param number identifies the group in other rows
- * @param members the member ids, in joining order
+ * @param members the member ids in joining order, as long as the group has no roster
  * @param changes the latest rebalances, with their reasons
+ * @param roster empty until the first join or heartbeat in format 5
  */
 public record Group(
         Id id,
@@ -32,7 +35,9 @@ public record Group(
         List<String> members,
 
         @Property(value = "The latest rebalances.", max = Group.CHANGES_MAX)
-        List<Change> changes) {
+        List<Change> changes,
+
+        @Since(5) Optional<Roster> roster) {
     public static final RecordTable<Id, Group> ROWS = RecordTable.of("reader-groups", Id.class, Group.class);
 
     static final int CHANGES_MAX = 10;
@@ -64,7 +69,7 @@ public record Group(
      *
      * @param type the protocol type of the Kafka members; empty if there are none
      * @param protocol the chosen assignment strategy
-     * @param deadlineAtNanos the end of the join phase, or the expiry of an empty group
+     * @param deadlineAtNanos the end of a phase of a rebalance, or the expiry of an empty group
      * @param topicChanges the value of {@code Topics.changes} at the last assignment
      */
     public record State(
@@ -84,6 +89,12 @@ public record Group(
 
         public State with(String otherType, String otherLeader) {
             return new State(generation, phase, otherType, protocol, otherLeader, deadlineAtNanos, topicChanges);
+        }
+
+        /** The next generation; without a leader it has no Kafka members. */
+        public State next(Phase other, String chosen, String otherLeader, long changes) {
+            String kept = otherLeader.isEmpty() ? "" : type;
+            return new State(generation + 1, other, kept, chosen, otherLeader, Long.MAX_VALUE, changes);
         }
 
         public State in(Phase other, long deadline) {
@@ -134,18 +145,27 @@ public record Group(
         return state.phase != Phase.STABLE || !state.leader.isEmpty() || state.topicChanges == topicChanges;
     }
 
+    /** The number of members. */
+    public int size() {
+        return roster.map(Roster::size).orElse(members.size());
+    }
+
+    public Group with(Roster other) {
+        return new Group(id, number, state, List.of(), changes, Optional.of(other));
+    }
+
     public Group with(State other) {
-        return new Group(id, number, other, members, changes);
+        return new Group(id, number, other, members, changes, roster);
     }
 
     public Group withMembers(List<String> others) {
-        return new Group(id, number, state, List.copyOf(others), changes);
+        return new Group(id, number, state, List.copyOf(others), changes, roster);
     }
 
     public Group because(long timeNanos, String why) {
         List<Change> all = new ArrayList<>(changes);
         all.add(new Change(timeNanos, why));
         int first = Math.max(0, all.size() - CHANGES_MAX);
-        return new Group(id, number, state, members, List.copyOf(all.subList(first, all.size())));
+        return new Group(id, number, state, members, List.copyOf(all.subList(first, all.size())), roster);
     }
 }

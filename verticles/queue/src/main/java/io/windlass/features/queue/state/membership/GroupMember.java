@@ -12,7 +12,7 @@ import java.util.List;
  * @param generation the last generation it joined
  * @param protocols its assignment strategies; for an HTTP member, one entry with its topics
  * @param assignment its partitions, see {@link Assignment}
- * @param endsAtNanos when its session expires without a heartbeat
+ * @param endsAtNanos when its session expires without a heartbeat; never in a group with a roster, see {@link Sessions}
  */
 public record GroupMember(
         Id id,
@@ -45,7 +45,10 @@ public record GroupMember(
 
     /** Returns a copy whose session was renewed at {@code timeNanos}. */
     public GroupMember seen(long timeNanos) {
-        long end = timeNanos + times.sessionNanos;
+        return endingAt(timeNanos + times.sessionNanos);
+    }
+
+    public GroupMember endingAt(long end) {
         return new GroupMember(id, client, isByHttp, times, generation, protocols, assignment, end);
     }
 
@@ -53,9 +56,9 @@ public record GroupMember(
         return new GroupMember(id, client, isByHttp, times, generation, protocols, other, endsAtNanos);
     }
 
-    /** Whether a third of the session has passed. Only then is a heartbeat logged. */
-    public boolean isSeenLongAgo(long timeNanos) {
-        return endsAtNanos - timeNanos < times.sessionNanos / 3 * 2;
+    /** The names of its strategies, the most preferred first. */
+    public List<String> protocolNames() {
+        return protocols.stream().map(Protocol::name).toList();
     }
 
     /** The metadata for {@code protocol}. HTTP members support every strategy. */

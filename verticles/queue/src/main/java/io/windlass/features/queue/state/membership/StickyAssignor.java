@@ -2,8 +2,10 @@ package io.windlass.features.queue.state.membership;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.TreeMap;
 
 /**
@@ -13,6 +15,7 @@ import java.util.TreeMap;
 public final class StickyAssignor {
     private final Map<String, List<String>> readers;
     private final Map<String, Map<String, List<Integer>>> shares = new TreeMap<>();
+    private final Map<String, Integer> totals = new HashMap<>();
 
     /** Starts with an empty assignment for each member. */
     private StickyAssignor(Map<String, List<String>> topicsByMember) {
@@ -47,45 +50,46 @@ public final class StickyAssignor {
         }
         Map<String, List<Integer>> kept = new TreeMap<>();
         members.forEach(member -> kept.put(member, new ArrayList<>()));
+        Map<Integer, List<Integer>> owners = new HashMap<>();
+        for (String member : members) {
+            before.getOrDefault(member, Assignment.NONE)
+                    .byTopic()
+                    .getOrDefault(topic, List.of())
+                    .forEach(partition -> owners.putIfAbsent(partition, kept.get(member)));
+        }
         List<Integer> free = new ArrayList<>();
         int most = (count + members.size() - 1) / members.size();
         int withMost = count - (most - 1) * members.size();
         for (int partition = 0; partition < count; partition++) {
-            int lane = partition;
-            List<Integer> owner = members.stream()
-                    .filter(one -> has(before, one, topic, lane))
-                    .findFirst()
-                    .map(kept::get)
-                    .orElse(free);
-            long full = kept.values().stream().filter(one -> one.size() >= most).count();
-            boolean isFull = owner.size() >= most || (owner.size() == most - 1 && full >= withMost);
-            (isFull ? free : owner).add(partition);
+            List<Integer> owner = owners.get(partition);
+            if (owner == null || owner.size() >= (withMost > 0 ? most : most - 1)) {
+                free.add(partition);
+            } else {
+                owner.add(partition);
+                withMost -= owner.size() == most ? 1 : 0;
+            }
         }
-        free.forEach(partition -> fewest(members, kept).add(partition));
+        handOut(free, kept);
         kept.forEach((member, lanes) -> {
             if (!lanes.isEmpty()) {
                 lanes.sort(Comparator.naturalOrder());
                 shares.get(member).put(topic, lanes);
+                totals.merge(member, lanes.size(), Integer::sum);
             }
         });
     }
 
-    private static boolean has(Map<String, Assignment> before, String member, String topic, int lane) {
-        return before.getOrDefault(member, Assignment.NONE).contains(topic, lane);
-    }
-
-    /**
-     * Returns the list of the member with the fewest partitions of this topic, then of all topics.
-     */
-    private List<Integer> fewest(List<String> members, Map<String, List<Integer>> kept) {
-        return members.stream()
-                .min(Comparator.<String>comparingInt(one -> kept.get(one).size())
-                        .thenComparingInt(this::shared))
-                .map(kept::get)
-                .orElseThrow();
-    }
-
-    private int shared(String member) {
-        return shares.get(member).values().stream().mapToInt(List::size).sum();
+    /** Gives each partition to the member with the fewest of this topic, then of all topics. */
+    private void handOut(List<Integer> free, Map<String, List<Integer>> kept) {
+        PriorityQueue<String> members = new PriorityQueue<>(
+                Comparator.<String>comparingInt(one -> kept.get(one).size())
+                        .thenComparingInt(one -> totals.getOrDefault(one, 0))
+                        .thenComparing(Comparator.naturalOrder()));
+        members.addAll(kept.keySet());
+        for (int partition : free) {
+            String member = members.remove();
+            kept.get(member).add(partition);
+            members.add(member);
+        }
     }
 }
