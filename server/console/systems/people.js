@@ -11,7 +11,11 @@ import { STATUS, amountColumn, metadataOf, page, to } from './money/common.js';
 import { RESERVATIONS, cardOf } from './people/cards.js';
 import { firstPages, wholeExport } from './people/export.js';
 
-/** @typedef {import('../core/api.js').Json} Json */
+/**
+ * @typedef {import('../core/api.js').Json} Json
+ * @typedef {{email: string, stays: Json[], hasMore: boolean}} Guest The reservations with one of a person's
+ *   addresses that are not in the export.
+ */
 
 const SHOWN = 10;
 const EMAILS_MAX = 5;
@@ -31,22 +35,25 @@ export const personButton = (user) => (
  * @param {string} email */
 const guestStays = async (email) => (await all('/v1/reservations', 'reservations', { email })).filter(hasNoUser);
 
-/** The first of them, for each address that may have some. @param {(string | undefined)[]} texts */
-async function guestsOf(texts) {
+/** @param {string} user @param {(string | undefined)[]} texts @returns {Promise<Guest[]>} */
+async function guestsOf(user, texts) {
   const emails = [...new Set(texts.filter(isEmail).map((text) => String(text).toLowerCase()))].slice(0, EMAILS_MAX);
   return (await Promise.all(emails.map(async (email) => {
     const found = await find('/v1/reservations', { email, consistency: 'strong' });
     const hasMore = found ? Boolean(found.next_cursor) : isServed('hotel') && !readsHotels();
-    return { email, stays: found?.reservations.filter(hasNoUser) ?? [], hasMore };
+    return { email, stays: found?.reservations.filter((/** @type {Json} */ one) => one.user !== user) ?? [], hasMore };
   }))).filter(({ stays, hasMore }) => stays.length > 0 || hasMore);
 }
+
+/** The addresses that may have reservations without a user. @param {Guest[]} guests */
+const emailsOf = (guests) => guests.filter((one) => one.hasMore || one.stays.some(hasNoUser)).map((one) => one.email);
 
 /**
  * Anybody can book with any address, so the operator decides which addresses are the person's.
  * @param {string} user @param {string[]} emails @returns {import('../core/forms.js').Field[]}
  */
 const emailFields = (user, emails) => emails.map((email, i) => ({
-  name: `email-${i}`, label: `Include the reservations of ${email}`, type: 'checkbox',
+  name: `email-${i}`, label: `Include the reservations of ${email} without a user`, type: 'checkbox',
   value: email === user.toLowerCase() }));
 
 /** @param {string[]} emails @param {Record<string, Json>} values */
@@ -73,12 +80,14 @@ const exportAction = (user, emails) => action({
   },
 });
 
-/** @param {string} user @param {string[]} emails @param {boolean} isInBooks */
-const erase = (user, emails, isInBooks) => action({
-  label: 'Erase', grant: 'users:operate', style: 'danger', fields: emailFields(user, emails),
-  about: `Signs ${user} out, and erases for good the profile, friendships, locations, scores, ownership of businesses, `
-    + 'and the guest in reservations. Accounts, payments, old events and backups stay.',
+/** @param {string} user @param {Guest[]} guests @param {boolean} isInBooks */
+const erase = (user, guests, isInBooks) => action({
+  label: 'Erase', grant: 'users:operate', style: 'danger', fields: emailFields(user, emailsOf(guests)),
+  about: `Signs ${user} out, and erases for good the profile, friendships, locations, scores, the guest in `
+    + 'reservations, and the businesses that this user has added. Other businesses lose their owner. '
+    + 'Accounts, payments, old events and backups stay.',
   async run(values) {
+    const emails = emailsOf(guests);
     const chosen = included(emails, values);
     // These go first: after the erasure, the page no longer knows the addresses.
     for (const stay of (await Promise.all(chosen.map(guestStays))).flat()) {
@@ -88,6 +97,8 @@ const erase = (user, emails, isInBooks) => action({
     const left = [
       ...emails.filter((email) => !chosen.includes(email))
         .map((email) => `any reservations of ${email} without a user`),
+      ...guests.filter(({ stays }) => !stays.every(hasNoUser))
+        .map(({ email }) => `the reservations that other users have made for ${email}`),
       ...ERASING_SYSTEMS.every(isServed) ? [] : ['any data in systems that are switched off']];
     const books = isInBooks ? ' Accounts and payments stay in the books.' : '';
     return left.length > 0 ? { message: `${user} is erased, except for ${left.join(' and ')}.${books}`, tone: 'warn' }
@@ -95,9 +106,9 @@ const erase = (user, emails, isInBooks) => action({
   },
 });
 
-/** @param {{email: string, stays: Json[], hasMore: boolean}} guest */
-const guestCard = ({ email, stays, hasMore }) => card('Reservations without a user',
-  table(`Reservations of ${email}`, RESERVATIONS, stays,
+/** @param {Guest} guest */
+const guestCard = ({ email, stays, hasMore }) => card('Other reservations with the same email',
+  table(`Reservations of ${email}`, [...RESERVATIONS, { label: 'User', cell: (row) => to('person', row.user) }], stays,
     empty(readsHotels() ? 'None among the newest.' : `This key cannot look for those of ${email}.`)),
   hasMore && readsHotels() ? link(url`/console/hotels/reservations?email=${email}`, 'Older reservations') : nothing);
 
@@ -118,14 +129,14 @@ async function detail({ user }) {
   const [profile, access, account] = ['user_id', 'signed_out_at', 'account_id'].map(having);
   /** @type {Json[][]} */
   const [stays, scores] = ['reservations', 'scores'].map((member) => having(member)?.[member] ?? []);
-  const guests = await guestsOf(
+  const guests = await guestsOf(user,
     [user, profile?.metadata?.email, account?.metadata?.email, ...stays.map((stay) => stay.guest.email)]);
-  const emails = guests.map(({ email }) => email);
   const names = [profile?.name, ...scores.map(({ entry }) => entry.name), stays[0]?.guest.name];
   const cards = [...parts.map(cardOf), ...guests.map(guestCard), payments].filter(Boolean);
   return html`${heading(names.find(Boolean) ?? user, {
     parents: [{ text: 'People', href: '/console/people' }],
-    actions: [signOut(user), exportAction(user, emails), erase(user, emails, Boolean(account || payments))] })}
+    actions: [signOut(user), exportAction(user, emailsOf(guests)),
+      erase(user, guests, Boolean(account || payments))] })}
   ${card('Person', facts({
     Id: id(user), Profile: profile ? profile.name : 'none', ...metadataOf(profile?.metadata),
     'Last sign-out': access?.signed_out_at && time(access.signed_out_at), 'Requests a second': access?.rate || '',

@@ -1,6 +1,6 @@
 /** The actions that change a cluster. */
 import { send, withQuery } from '../../core/api.js';
-import { action } from '../../core/forms.js';
+import { action, invalid } from '../../core/forms.js';
 import { counted } from '../../core/ui.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
@@ -41,12 +41,17 @@ const finishUpgrade = () => action({
 const confirmSplit = ({ group, count, helps, reason, rows_percent: rows, crossing_percent: crossing }) => ({
   label: helps === false ? 'Split anyway' : 'Confirm split', grant, style: 'danger',
   about: [`${group} gets ${count} partitions.`,
-    rows && `Their shares of the rows are ${rows.join(' %, ')} %.`,
-    crossing !== undefined && `${crossing} % of the recent transfers would cross partitions.`,
+    rows && `Their shares of the rows are ${rows.join('%, ')}%.`,
+    crossing !== undefined && `Of the recent transfers, ${crossing}% would cross partitions.`,
     reason && `The split ${helps ? 'helps' : 'does not help'}: ${reason}.`,
     'A split cannot be undone.'].filter(Boolean).join(' '),
-  run: () => send('POST', '/v1/cluster/partitions', { group, count })
-    .then(() => ({ message: 'The split is requested. This page shows its progress.', tone: '' })),
+  // Without this field, a double click on the dry run could confirm the split.
+  fields: [{ name: 'repeated', label: `Type "${group}" to confirm` }],
+  async run({ repeated }) {
+    if (repeated !== group) throw invalid('repeated', 'This is not the name of the group.');
+    await send('POST', '/v1/cluster/partitions', { group, count });
+    return { message: 'The split is requested. This page shows its progress.', tone: '' };
+  },
 });
 
 /** @param {Json[]} groups */

@@ -79,7 +79,8 @@ function statement(path, { account_id: name, currency }, until) {
   const isByValueDate = Object.values(dates).some(Boolean);
   const range = isByValueDate ? dates : { to: until };
   return list({
-    title: isByValueDate ? 'Statement by value date' : 'Statement', path: `${path}/statement`, member: 'rows',
+    title: isByValueDate ? 'Statement by value date, as booked now' : 'Statement',
+    path: `${path}/statement`, member: 'rows',
     parameters: { order: 'desc', ...range }, filters: VALUE_DATES,
     actions: exportButton(withQuery(`${path}/statement`, range), `${name}.csv`), none: empty('No entries.'),
     columns: [
@@ -116,7 +117,8 @@ export async function accountPage({ name }) {
   const day = query('last_value_date');
   const [balance, curve, entries, holds, dated] = await Promise.all([
     at ? find(`${path}/balance`, { at_time: at }) : account, history(path, currency, at), statement(path, account, at),
-    isZero(account.held) || at ? nothing : holdList(name), day && find(`${path}/balance`, { value_date: day })]);
+    isZero(account.held) || at ? nothing : holdList(name),
+    day && find(`${path}/balance`, { value_date: day, at_time: at })]);
   return html`${heading(html`${name} ${status(account.state)}`, {
     parents: [{ text: 'Wallet', href: '/console/wallet' }],
     actions: account.state === 'CLOSED' ? nothing : changes(path, account) })}

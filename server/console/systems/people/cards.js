@@ -15,7 +15,8 @@ import { GUEST, HOTEL, STAY } from '../money/reservations.js';
  */
 
 /** @type {Column[]} */
-export const RESERVATIONS = [GUEST, { label: 'Email', cell: (row) => row.guest.email }, HOTEL, ...STAY];
+export const RESERVATIONS = [
+  { ...GUEST, cell: (row) => html`${GUEST.cell(row)}<p class="quiet email">${row.guest.email}</p>` }, HOTEL, ...STAY];
 
 /** @type {Column[]} */
 const SCORES = [

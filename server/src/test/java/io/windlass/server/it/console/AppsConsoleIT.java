@@ -60,7 +60,7 @@ class AppsConsoleIT {
         user.clicks("End season").clicks("End season").sees("No scores yet.");
         api.get(board).has("/season", "2");
         user.clicks("Season 1").sees("Ranks of season 1").clicks("sample-ben");
-        user.clicks("Remove player").clicks("Remove player").sees("The player is removed.");
+        user.clicks("Remove player").clicks("Remove player").sees("The player is removed from season 1.");
         api.get(board + "?season=1").has("/total", "3");
         removeSamples();
         api.get(board).expect(404);

@@ -150,9 +150,9 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
                 JsonObject.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     }
 
-    /** Saves a screenshot. */
+    /** Saves a screenshot of the whole page. */
     public void picture(Path file) throws IOException {
-        JsonObject shot = call("Page.captureScreenshot", new JsonObject());
+        JsonObject shot = call("Page.captureScreenshot", JsonObject.of("captureBeyondViewport", true));
         Files.write(file, Base64.getDecoder().decode(shot.getString("data")));
     }
 

@@ -37,11 +37,15 @@ public final class ConsoleUser implements AutoCloseable {
 
     /** Opens an address in a window of this width; the phone has the dark scheme. */
     public ConsoleUser opens(String path, int pixels) {
+        resize(pixels);
+        browser.visit(node.resolve(path), "document.querySelector('h1')");
+        return this;
+    }
+
+    private void resize(int pixels) {
         width = pixels;
         browser.resize(pixels);
         browser.prefer("prefers-color-scheme", pixels == PHONE ? "dark" : "light");
-        browser.visit(node.resolve(path), "document.querySelector('h1')");
-        return this;
     }
 
     /** Goes to a section by the sidebar. */
@@ -107,6 +111,17 @@ public final class ConsoleUser implements AutoCloseable {
             }
         }
         assertEquals("", faults, picture + " at " + width + " px");
+        return this;
+    }
+
+    /** The same on a phone and then on a desktop, where the user goes on. */
+    public ConsoleUser findsNoFaultAtBothWidths(String picture) {
+        for (int pixels : new int[] {PHONE, DESKTOP}) {
+            resize(pixels);
+            // Charts take their new size in the next frame.
+            browser.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+            findsNoFault(picture);
+        }
         return this;
     }
 
