@@ -45,11 +45,12 @@ export function withQuery(path, parameters) {
 }
 
 /**
- * Keeps an integer that a double would round as its digits.
- * @param {string} _ @param {unknown} value @param {{source?: string}} [context]
+ * Keeps an integer or a score that a double would round as its digits.
+ * @param {string} name @param {unknown} value @param {{source?: string}} [context]
  */
-const exact = (_, value, context) => (
-  Number.isInteger(value) && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? '')
+const exact = (name, value, context) => (
+  (Number.isInteger(value) && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? ''))
+  || (name.endsWith('score') && /^-?[\d.]{17,}$/.test(context?.source ?? ''))
     ? context?.source : value);
 
 /**

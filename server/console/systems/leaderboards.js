@@ -14,6 +14,9 @@ import { personButton } from './people.js';
 
 const ALL = '/v1/leaderboards';
 const SEASONS_SHOWN = 12;
+const DECIMALS_MAX = 9;
+/** A double holds every decimal number of 15 digits. */
+const EXACT_UNITS = 1e15;
 const PARENT = { text: 'Leaderboards', href: '/console/leaderboards' };
 
 /** @type {Record<string, string>} */
@@ -40,12 +43,16 @@ const rules = (board) => [
     hint: 'A cron expression: 0 0 1 * * is the first of each month' },
   { name: 'time_zone', label: 'Time zone', optional: true, value: board?.time_zone ?? '',
     suggestions: Intl.supportedValuesOf('timeZone'), hint: 'Of the cron expression; by default UTC' },
+  { name: 'grace_seconds', label: 'Grace in seconds', type: 'number', optional: true, value: board?.grace_seconds,
+    hint: 'A season takes late scores for so long after its end' },
 ];
 
 const create = () => action({
   label: 'Add leaderboard', grant: 'leaderboards:operate', style: 'primary',
   fields: [{ name: 'id', label: 'Id' },
-    { name: 'order', label: 'Winner', options: Object.entries(ORDERS) }, ...rules()],
+    { name: 'order', label: 'Winner', options: Object.entries(ORDERS) }, ...rules(),
+    { name: 'decimals', label: 'Decimals', type: 'number', optional: true,
+      hint: '2 allows a lap time of 61.25. You cannot change it later' }],
   async run(values) {
     if (await find(`${path(values.id)}/settings`)) throw invalid('id', 'A leaderboard has this id already.');
     await send('POST', ALL, values);
@@ -61,11 +68,16 @@ function report(board, user) {
     label: 'Report score', grant: `leaderboards:write:${board.id}`, style: 'primary',
     fields: [{ name: 'user', label: 'Player', value: user }, { name: member, label, type: 'number' },
       { name: 'subscore', label: 'Subscore', type: 'number', optional: true, hint: 'Breaks ties' },
-      { name: 'name', label: 'Display name', optional: true }],
+      { name: 'name', label: 'Display name', optional: true },
+      ...board.grace_seconds ? [{ name: 'season', label: 'Season', type: 'number', optional: true,
+        hint: 'For a late score; by default the running season' }] : []],
     async run(values, key) {
+      if (board.decimals && Math.abs(values[member]) * 10 ** board.decimals >= EXACT_UNITS) {
+        throw invalid(member, 'A browser would round this number: send it through the API.');
+      }
       const answer = await send('POST', `${path(board.id)}/scores`, { ...values, event_id: key });
       const rank = answer.rank ? ` and rank ${number(answer.rank)}` : '';
-      return { message: `${answer.user} has the score ${number(answer.score)}${rank}.` };
+      return { message: `${answer.user} has the score ${number(answer.score, DECIMALS_MAX)}${rank}.` };
     },
   });
 }
@@ -75,12 +87,14 @@ const changes = (board, headers) => [
   report(board),
   action({
     label: 'Edit', grant: operate(board.id), fields: rules(board),
-    run: (values) => send('PUT', `${path(board.id)}/settings`, { reset: null, time_zone: null, ...values }, headers)
+    run: (values) => send('PUT', `${path(board.id)}/settings`,
+      { reset: null, time_zone: null, ...board.grace_seconds && { grace_seconds: null }, ...values }, headers)
       .then(() => ({ message: 'The leaderboard is saved.' })),
   }),
   action({
     label: 'End season', grant: operate(board.id),
-    about: `Season ${board.season} keeps its final standings, and season ${board.season + 1} begins empty.`,
+    about: `Season ${board.season} ${board.grace_seconds ? `takes late scores for ${number(board.grace_seconds)} seconds`
+      : 'keeps its final standings'}, and season ${board.season + 1} begins empty.`,
     run: () => send('POST', `${path(board.id)}/seasons/${board.season}/end`, {})
       .then(() => ({ message: `Season ${board.season} has ended.`, href: address(board.id) })),
   }),
@@ -93,7 +107,7 @@ const changes = (board, headers) => [
 ];
 
 /** @param {Json} row */
-const points = ({ score, subscore }) => html`${number(score)}${
+const points = ({ score, subscore }) => html`${number(score, DECIMALS_MAX)}${
   subscore ? html` <span class="quiet">(${number(subscore)})</span>` : nothing}`;
 
 /** @param {string} name @param {string} [own] @returns {import('../core/ui.js').Column[]} */
@@ -135,8 +149,8 @@ const revocations = (name) => list({
     { label: 'Player', cell: (row) => (
       row.score === null ? row.user : link(playerAddress(name, row.user, row.season), row.user)) },
     { label: 'Reason', cell: (row) => html`${row.reason}<br><span class="quiet">${time(row.revoked_at)}</span>` },
-    { label: 'Before', number: true, cell: (row) => number(row.lost_score) },
-    { label: 'After', number: true, cell: (row) => number(row.score) },
+    { label: 'Before', number: true, cell: (row) => number(row.lost_score, DECIMALS_MAX) },
+    { label: 'After', number: true, cell: (row) => number(row.score, DECIMALS_MAX) },
   ],
 });
 
@@ -166,6 +180,7 @@ async function detail({ name }) {
     ${card('Settings', facts({
     Winner: ORDERS[board.order], Scores: OPERATORS[board.operator], 'Equal scores': TIES[board.tie],
     'New season': board.reset ? html`${id(board.reset)} in ${board.time_zone}` : 'By hand',
+    Decimals: board.decimals, 'Late scores': board.grace_seconds && `For ${number(board.grace_seconds)} seconds`,
     'Next reset': board.next_reset_at && time(board.next_reset_at), Opened: time(board.opened_at),
     Partition: board.partition === 'single' ? '' : board.partition, Ranks: board.backend === 'redis' ? 'In Redis' : '',
   }))}${seasonsCard(name, seasons)}</div>`)}

@@ -103,7 +103,12 @@ final class RespWriter implements DocumentWriter {
 
     @Override
     public void decimal(String name, long units, int places) {
-        text(name, Decimals.shortest(units, places));
+        if (isResp3 && name.equals(RespCommand.SCORE)) {
+            out.u8(',');
+            line(Decimals.shortest(units, places));
+        } else {
+            text(name, Decimals.shortest(units, places));
+        }
     }
 
     @Override

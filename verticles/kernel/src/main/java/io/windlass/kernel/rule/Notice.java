@@ -18,12 +18,14 @@ public record Notice(int tenant, String key, Document data, Optional<Score> scor
      * @param set the name of the set
      * @param member the member
      * @param value the score; empty if the member was removed
+     * @param decimals the number of digits of the value that follow the decimal point
      * @param routing present if a drop takes only members of the event's partition
      */
-    public record Score(String set, String member, Optional<Long> value, Optional<MemberRouting> routing) {
+    public record Score(
+            String set, String member, Optional<Long> value, int decimals, Optional<MemberRouting> routing) {
         /** The removal of a set. No member has an empty name. */
         public static Score drop(String set, Optional<MemberRouting> routing) {
-            return new Score(set, "", Optional.empty(), routing);
+            return new Score(set, "", Optional.empty(), 0, routing);
         }
 
         public boolean isDrop() {

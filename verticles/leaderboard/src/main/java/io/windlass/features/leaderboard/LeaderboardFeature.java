@@ -181,7 +181,7 @@ public final class LeaderboardFeature
     public Optional<FinalFile> finalFile(Leaderboards committed, long after) {
         return committed
                 .closed()
-                .changedAfter(after)
+                .changedAfter(after, season -> !committed.past.isInGrace(season))
                 .filter(season -> !committed.leaderboard(season.leaderboard()).isDeleted())
                 .filter(season -> !committed.past.isDividing(season.season()))
                 .map(season -> new FinalStandings(committed, season));
@@ -194,7 +194,7 @@ public final class LeaderboardFeature
 
     @Override
     public SharedTable shared(Leaderboards committed) {
-        return committed.lifecycle().spreadNames();
+        return SpreadNames.of(committed);
     }
 
     @Override

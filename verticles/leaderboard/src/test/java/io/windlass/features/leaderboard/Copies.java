@@ -4,6 +4,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,7 +29,7 @@ public final class Copies {
                 Mail.carry(
                         group.feature(),
                         states.get(from),
-                        to + 1,
+                        Lineage.in(states.get(to).forks.generation(), to + 1),
                         group.partitions().get(from)::submit,
                         receiver.andThen(receiver));
             }

@@ -92,7 +92,7 @@ class LeaderboardProperties {
             if (tie == Tie.FIRST || !isLevel) {
                 rank = tie == Tie.DENSE ? rank + 1 : i + 1;
             }
-            entries.add(new Entry(rank, one.user, one.points, Profile.NONE));
+            entries.add(new Entry(rank, one.user, one.points, Profile.NONE, 0));
         }
         return entries;
     }

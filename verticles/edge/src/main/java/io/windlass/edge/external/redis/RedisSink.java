@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Response;
+import io.windlass.base.wire.Decimals;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.lineage.Ancestry;
@@ -199,7 +200,11 @@ public final class RedisSink implements EventSink {
             return Keyed.of(Command.UNLINK, key(told));
         }
         return score.value().isPresent()
-                ? Keyed.of(Command.ZADD, key(told), score.value().get(), score.member())
+                ? Keyed.of(
+                        Command.ZADD,
+                        key(told),
+                        Decimals.shortest(score.value().get(), score.decimals()),
+                        score.member())
                 : Keyed.of(Command.ZREM, key(told), score.member());
     }
 

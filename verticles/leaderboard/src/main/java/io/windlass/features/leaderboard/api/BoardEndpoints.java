@@ -10,11 +10,14 @@ import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.OptionsCommand;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.Ranges;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.KeyEvent;
+import io.windlass.features.leaderboard.keyrules.PublishScores;
+import io.windlass.features.leaderboard.keyrules.StagingCommand;
 import io.windlass.features.leaderboard.resp.RunBatch;
 import io.windlass.features.leaderboard.revocation.RevokeScores;
 import io.windlass.features.leaderboard.season.Cron;
@@ -88,8 +91,13 @@ public final class BoardEndpoints {
 
     /** The commands of leaderboards, and the one that gives them a precondition. */
     public static List<MessageType<Command<Leaderboards>>> commands() {
-        List<MessageType<Command<Leaderboards>>> own =
-                MessageTypes.of(LeaderboardCommand.class, RevokeScores.class, KeyCommand.class, RunBatch.class);
+        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(
+                LeaderboardCommand.class,
+                RevokeScores.class,
+                KeyCommand.class,
+                RunBatch.class,
+                StagingCommand.class,
+                PublishScores.class);
         return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own), Ranges.CHANNELS.<Leaderboards>command()))
                 .toList();
     }
@@ -118,17 +126,21 @@ public final class BoardEndpoints {
     private static Read<Verb.Intent<Leaderboards>> change(RecordRequest<NewSettings> form, Request request) {
         NewSettings wanted = form.read(request);
         Board board = wanted.board();
+        var change = new BoardCommand.ChangeLeaderboard(
+                board.tenant(),
+                board.id(),
+                board.spread(request),
+                wanted.operator(),
+                wanted.tie(),
+                Optional.of(wanted.reset().orElse("")).filter(any -> form.names(request, "reset")),
+                Optional.of(wanted.timeZone().orElse(Cron.UTC)).filter(any -> form.names(request, "time_zone")));
         return intent(
                 request,
-                new BoardCommand.ChangeLeaderboard(
-                        board.tenant(),
-                        board.id(),
-                        board.spread(request),
-                        wanted.operator(),
-                        wanted.tie(),
-                        Optional.of(wanted.reset().orElse("")).filter(any -> form.names(request, "reset")),
-                        Optional.of(wanted.timeZone().orElse(Cron.UTC))
-                                .filter(any -> form.names(request, "time_zone"))));
+                change,
+                form.names(request, "grace_seconds")
+                        ? new OptionsCommand.ChangeGrace(
+                                change, wanted.graceSeconds().orElse(0))
+                        : change);
     }
 
     private static Read<Verb.Intent<Leaderboards>> delete(Board board, Request request) {
@@ -157,10 +169,15 @@ public final class BoardEndpoints {
     }
 
     private static Read<Verb.Intent<Leaderboards>> intent(Request request, BoardCommand command) {
-        int tenant = command.tenant();
+        return intent(request, command, command);
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> intent(
+            Request request, BoardCommand routed, Command<Leaderboards> command) {
+        int tenant = routed.tenant();
         return Read.good(
-                command.spread() == 0
-                        ? new KeyHomes(request).intent(tenant, command.id(), command)
+                routed.spread() == 0
+                        ? new KeyHomes(request).intent(tenant, routed.id(), command)
                         : new Verb.Intent<>(Route.shared(tenant), command));
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.board.Tie;
@@ -40,6 +41,11 @@ interface BoardRequests {
     @Property(type = LeaderboardFields.ZoneType.class, example = "Europe/Berlin")
     @interface Zone {}
 
+    /** The time for late scores. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(example = "600", max = BoardOptions.GRACE_SECONDS_MAX)
+    @interface GraceSeconds {}
+
     /** The leaderboard of a path. */
     record Board(@Tenant int tenant, @BoardId String id) {
         /** The number that a command for this leaderboard has among the shared changes; 0 if it is not spread. */
@@ -53,7 +59,8 @@ interface BoardRequests {
             @Property Optional<Operator> operator,
             @Property Optional<Tie> tie,
             @Reset Optional<String> reset,
-            @Zone Optional<String> timeZone) {}
+            @Zone Optional<String> timeZone,
+            @GraceSeconds Optional<Integer> graceSeconds) {}
 
     record SeasonOfBoard(Board board, @SeasonNumber long season) {}
 

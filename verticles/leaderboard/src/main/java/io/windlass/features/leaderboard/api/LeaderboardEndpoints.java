@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
@@ -36,7 +37,8 @@ public final class LeaderboardEndpoints {
             LeaderboardFields.SUBSCORE,
             LeaderboardFields.EVENT_ID,
             LeaderboardFields.NAME,
-            LeaderboardFields.METADATA);
+            LeaderboardFields.METADATA,
+            LeaderboardFields.REPORTED_SEASON);
 
     private static final Verb.Submit<Leaderboards> REPORT =
             new Verb.Submit<>(LeaderboardResults.SCORED, LeaderboardEndpoints::readReport);
@@ -94,16 +96,25 @@ public final class LeaderboardEndpoints {
     }
 
     private static Read<Verb.Intent<Leaderboards>> readReport(Request request) {
-        Optional<Long> score = request.find(LeaderboardFields.SCORE);
-        Optional<Long> delta = request.find(LeaderboardFields.DELTA);
+        Optional<Number> score = request.find(LeaderboardFields.SCORE);
+        Optional<Number> delta = request.find(LeaderboardFields.DELTA);
         if (score.isPresent() == delta.isPresent()) {
             return Read.bad(
                     FieldType.INVALID_FIELD, LeaderboardFields.SCORE.name(), "send exactly one of score and delta");
         }
         String leaderboard = request.get(LeaderboardFields.ID);
         Player player = Player.of(request.tenant(), leaderboard, request.get(LeaderboardFields.USER));
-        ScoreReport report = new ScoreReport(
-                delta.isPresent(), delta.or(() -> score).orElseThrow(), request.find(LeaderboardFields.SUBSCORE));
+        ScoreReport report = ScoreReport.of(
+                delta.isPresent(),
+                delta.or(() -> score).orElseThrow(),
+                request.find(LeaderboardFields.SUBSCORE),
+                request.find(LeaderboardFields.REPORTED_SEASON));
+        if ((report.decimals() > 0 || report.season().isPresent()) && !request.writes(BoardOptions.FORMAT)) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    report.decimals() > 0 ? report.field() : "season",
+                    "a report can have decimals or a season once the upgrade to format 5 is finished");
+        }
         ReportScore command =
                 new ReportScore(player, report, SpreadNames.has(request), SpreadNames.isByWholeIds(request));
 
@@ -114,7 +125,7 @@ public final class LeaderboardEndpoints {
         return Read.good(SpreadWrites.intent(
                 request,
                 player.user(),
-                Optional.empty(),
+                report.season(),
                 name.isPresent() || metadata.isPresent()
                         ? PlayerCommand.report(command, id, new Profile.Change(name, metadata))
                         : plain));

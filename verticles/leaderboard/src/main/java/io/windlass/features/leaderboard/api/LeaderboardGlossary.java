@@ -8,12 +8,14 @@ public final class LeaderboardGlossary {
                     around: The entries next to the user, the user included.
                     backend: The engine that keeps the scores: this node, or a Redis server.
                     began_at: The time when the season began.
-                    delta: The points to add; they may be negative.
+                    decimals: The digits that a score may have after the decimal point; 0 if missing. It never changes.
+                    delta: The points to add; they may be negative, and have a fraction if the leaderboard has decimals.
                     ended_at: The time when the season ended; null for the current one.
                     entries: The entries, best first.
                     event_id: The idempotency key of the report, scoped to the user; a retry \
                     returns the first answer.
                     from: The log position of the first score to revoke.
+                    grace_seconds: The time after the end of a season in which a report may still name it; 0 if missing.
                     id: The name of the leaderboard.
                     leaderboards: The leaderboards, by id.
                     lost_score: The user's score before the revocation.
@@ -34,7 +36,7 @@ public final class LeaderboardGlossary {
                     reset: The times at which a new season begins, as a cron expression; null for \
                     never.
                     revoked_at: The time when the scores were revoked.
-                    score: The points.
+                    score: The points. They may have a fraction if the leaderboard has decimals.
                     scores: The reports, decided in this order.
                     season: The number of the season, counted from 1.
                     seasons: The seasons, newest first.

@@ -65,7 +65,8 @@ public final class LeaderboardPacked {
 
     /** Resolves a handle; empty if it is unknown or belongs to another tenant. */
     static Optional<Leaderboard> find(Leaderboards state, int tenant, long handle) {
-        return state.numbered(handle & NUMBER_MASK).filter(row -> row.tenant() == tenant && !row.isDeleted());
+        return state.numbered(handle & NUMBER_MASK)
+                .filter(row -> row.tenant() == tenant && !row.isDeleted() && state.decimals(row) == 0);
     }
 
     /** All error codes, sorted by name. */
@@ -100,7 +101,9 @@ public final class LeaderboardPacked {
                     rule.isStale(state, id)
                             ? SharedTable.STALE
                             : state.find(BoardKeys.name(tenant, id))
-                                    .map(row -> handle(rule.slot(tenant, id), row))
+                                    .map(row -> state.decimals(row) > 0
+                                            ? Answer.rejected(LeaderboardRejection.LEADERBOARD_HAS_DECIMALS)
+                                            : handle(rule.slot(tenant, id), row))
                                     .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
     }

@@ -2,8 +2,7 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
-import io.windlass.features.leaderboard.revocation.ScoreHistory;
-import io.windlass.features.leaderboard.revocation.ScoresRevoked;
+import io.windlass.features.leaderboard.score.ScoreType;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Result;
@@ -19,7 +18,9 @@ final class LeaderboardResults {
 
     private static final Member ID = Member.of(LeaderboardFields.ID);
     private static final Member USER = Member.of(LeaderboardFields.USER);
-    private static final Member SCORE = Member.of("score", Shapes.whole(Long.MIN_VALUE, 990));
+    private static final Result.Shape POINTS = new Result.Value(new ScoreType(), "990");
+    private static final Member SCORE = Member.of("score", POINTS);
+    private static final Member POSITION = Member.of("position", Shapes.position());
     private static final Member SUBSCORE = Member.of("subscore", Shapes.whole(Long.MIN_VALUE, 0));
     private static final Member RANK = Member.of("rank", Shapes.whole(1, 1));
     private static final Member SEASON = Member.of("season", Shapes.whole(1, 1));
@@ -52,19 +53,23 @@ final class LeaderboardResults {
 
     static final Result REMOVED = Result.of(USER);
 
-    static final Result SCORED =
-            Result.of(USER, SCORE, SUBSCORE, Member.of("position", Shapes.position()), RANK.usually());
+    static final Result SCORED = Result.of(USER, SCORE, SUBSCORE, POSITION, RANK.usually());
 
-    static final Result REVOKED = Result.of(
+    static final Result REVOKED =
+            Result.of(USER, SCORE.orNull(), SUBSCORE.orNull(), POSITION.usually(), RANK.usually());
+
+    static final Result HISTORY = trail(SCORE, SUBSCORE, POSITION, Member.of("reported_at", Shapes.time()));
+
+    static final Result REVOCATIONS = trail(
             USER,
             SCORE.orNull(),
             SUBSCORE.orNull(),
-            Member.of("position", Shapes.position()).usually(),
-            RANK.usually());
-
-    static final Result HISTORY = trail(ScoreHistory.Report.class);
-
-    static final Result REVOCATIONS = trail(ScoresRevoked.Revocation.class);
+            Member.of("lost_score", POINTS),
+            SEASON,
+            Member.of("from", Shapes.position()),
+            Member.of(LeaderboardFields.REASON),
+            POSITION,
+            Member.of("revoked_at", Shapes.time()));
 
     static final Result SEASONS = RecordEndpoint.result(BoardAnswers.Seasons.class);
     static final Result TOP = Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
@@ -92,7 +97,7 @@ final class LeaderboardResults {
         return Member.of("op", Shapes.text("^" + kind + "$", kind));
     }
 
-    private static Result trail(Class<? extends Record> entry) {
-        return Result.of(Member.of("entries", Shapes.list(RecordEndpoint.result(entry))), NEXT_CURSOR, TRUNCATED);
+    private static Result trail(Member... entry) {
+        return Result.of(Member.of("entries", Shapes.list(Result.of(entry))), NEXT_CURSOR, TRUNCATED);
     }
 }

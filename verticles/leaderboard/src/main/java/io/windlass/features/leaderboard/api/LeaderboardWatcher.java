@@ -7,7 +7,7 @@ import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.RankChange;
+import io.windlass.features.leaderboard.spread.RankChange;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Watcher;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
 import io.windlass.features.leaderboard.board.Operator;
@@ -14,6 +15,8 @@ import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
+import io.windlass.features.leaderboard.core.OptionsCommand;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.features.leaderboard.spread.SpreadWrites;
 import io.windlass.kernel.answer.Answer;
@@ -24,6 +27,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.Property;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,11 +43,28 @@ record NewBoard(
         @BoardRequests.Zone Optional<String> timeZone,
 
         @Property(example = "100", min = Long.MIN_VALUE, defaultValue = "[]", alternative = true)
-        List<Long> ranges) {
+        List<Long> ranges,
+
+        @Property(example = "2", max = Units.DECIMALS_MAX, alternative = true)
+        Optional<Integer> decimals,
+
+        @BoardRequests.GraceSeconds Optional<Integer> graceSeconds) {
 
     /** Before opening a spread leaderboard, checks that no single-partition one has its id. */
     Read<Plan<Leaderboards>> plan(Request request) {
-        List<Long> bounds = ranges.stream().sorted().distinct().toList();
+        BoardOptions options = new BoardOptions(decimals.orElse(0), graceSeconds.orElse(0));
+        if (options.decimals() > 0 && backend == BoardAnswers.Backend.REDIS) {
+            return Read.bad(FieldType.INVALID_FIELD, "decimals", "backend redis has no decimals");
+        }
+        List<Long> bounds = ranges.stream()
+                .flatMap(bound -> Units.of(BigDecimal.valueOf(bound), options.decimals()).stream())
+                .toList();
+        return bounds.size() < ranges.size()
+                ? Read.bad(FieldType.INVALID_FIELD, "ranges", "a range exceeds 64 bits with these decimals")
+                : plan(request, bounds.stream().sorted().distinct().toList(), options);
+    }
+
+    private Read<Plan<Leaderboards>> plan(Request request, List<Long> bounds, BoardOptions options) {
         if (bounds.isEmpty() == (partition == BoardAnswers.Partitioning.RANGE)) {
             return Read.bad(FieldType.INVALID_FIELD, "ranges", "partition range needs ranges, and no other takes them");
         }
@@ -71,16 +92,17 @@ record NewBoard(
                 .fix(board.id(), partitions)
                 .then(rule -> {
                     Route home = rule.route(board.tenant(), board.id());
-                    return Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation, bounds))
+                    return Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation, bounds, options))
                             .then(() -> bounds.isEmpty()
                                     ? Plan.submit(
-                                            isSpread ? Route.shared(board.tenant()) : home, creation.inOldestFormat())
-                                    : SpreadWrites.openRanges(request, creation, bounds, partitions));
+                                            isSpread ? Route.shared(board.tenant()) : home,
+                                            OptionsCommand.opening(creation, Optional.empty(), options))
+                                    : SpreadWrites.openRanges(request, creation, bounds, options, partitions));
                 }));
     }
 
     private static Finding<Leaderboards> mayOpen(
-            Leaderboards state, BoardCommand.CreateLeaderboard creation, List<Long> bounds) {
+            Leaderboards state, BoardCommand.CreateLeaderboard creation, List<Long> bounds, BoardOptions options) {
         OpenLeaderboard command = creation.opening();
         if (command.rules().isOutside() && !state.sets().isThere()) {
             return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
@@ -93,7 +115,7 @@ record NewBoard(
                 .filter(existing -> command.rules().isSpread())
                 .filter(existing -> !existing.rules().isSpread());
         return new Finding.Found<>(taken.map(existing ->
-                        command.differences(state, existing, creation.isAscending(), creation.zone(), bounds))
+                        command.differences(state, existing, creation.isAscending(), creation.zone(), bounds, options))
                 .map(differs -> Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write))
                 .orElse(Answer.done()));
     }

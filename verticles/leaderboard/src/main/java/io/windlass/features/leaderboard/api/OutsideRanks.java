@@ -149,6 +149,6 @@ record OutsideRanks(Request request, SortedSets sets, String set, boolean isAsce
 
     /** The engine has no sub-scores. */
     private static Entry entry(long rank, Member member) {
-        return new Entry(rank, member.name(), new Points(member.score(), 0), Profile.NONE);
+        return new Entry(rank, member.name(), new Points(member.score(), 0), Profile.NONE, 0);
     }
 }

@@ -72,7 +72,8 @@ final class UserScores {
             boolean isSpread,
             Held held,
             Profile profile,
-            @Since(5) boolean hashesWholeIds)
+            @Since(5) boolean hashesWholeIds,
+            @Since(5) int decimals)
             implements Document {
         PlayerCommand removal() {
             return held.isNothing()
@@ -96,7 +97,7 @@ final class UserScores {
             out.text("id", player.leaderboard());
             out.number("season", season);
             out.object("entry", entry -> {
-                LeaderboardDocuments.held(entry, player.user(), held);
+                LeaderboardDocuments.held(entry, player.user(), held, decimals);
                 profile.write(entry);
             });
         }
@@ -137,7 +138,8 @@ final class UserScores {
                         board.rules().isSpread(),
                         state.past.held(then, player).orElse(Held.NOTHING),
                         state.past.profile(then, player),
-                        board.hashesWholeIds());
+                        board.hashesWholeIds(),
+                        state.decimals(board));
             });
             List<SeasonScore> held =
                     all.stream().filter(one -> !one.held.isNothing()).toList();

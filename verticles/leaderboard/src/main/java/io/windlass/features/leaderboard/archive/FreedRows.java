@@ -3,9 +3,11 @@ package io.windlass.features.leaderboard.archive;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.AgeingLists;
 import io.windlass.kernel.table.ByteStore;
@@ -25,6 +27,7 @@ import java.util.Optional;
  * <pre>
  *   list                   index      entry
  *   1, leaderboard         lap        opened at u64 | tenant u32 | id text | seasons u32 | by whole ids u8
+ *                                     | decimals u8
  *   2, season              lap        began at u64 | ordinal u32; none for a first season
  *   name                   from 0     flags u8 of its last leaderboard
  * </pre>
@@ -43,9 +46,10 @@ public final class FreedRows {
     private final Rows<Leaderboard> boards;
     private final Rows<Season> seasons;
     private final ByteStore texts;
+    private final Records<Long, BoardOptions.OptionsRow> options;
 
     /** A leaderboard as notices name it, with the ordinal of its last season. */
-    public record BoardName(int tenant, String id, int seasons, boolean hashesWholeIds) {}
+    public record BoardName(int tenant, String id, int seasons, boolean hashesWholeIds, int decimals) {}
 
     public FreedRows(TableSource source) {
         this.boardNumbers = new Numbering(source, Leaderboard.ROWS, Integer.MAX_VALUE);
@@ -54,6 +58,7 @@ public final class FreedRows {
         this.boards = source.rows(Leaderboard.ROWS);
         this.seasons = source.rows(Season.ROWS);
         this.texts = source.bytes();
+        this.options = BoardOptions.ROWS.in(source);
     }
 
     /** Frees a leaderboard with its only season. Called by events only. */
@@ -64,13 +69,15 @@ public final class FreedRows {
                 .u32(name.tenant)
                 .text(name.id)
                 .u32(name.seasons)
-                .u8(name.hashesWholeIds ? 1 : 0);
+                .u8(name.hashesWholeIds ? 1 : 0)
+                .u8(name.decimals);
         lists.add(new Id128(BOARD, row.number()), boardNumbers.lap(row.number()), entry, sequence);
         freeSeason(row.season(), sequence);
         if (row.isRanged()) {
             freeSeason(row.twin().season(), sequence);
         }
         texts.remove(row.idReference());
+        options.removeIfPresent(row.number());
         boardNumbers.free(row.number());
     }
 
@@ -113,7 +120,7 @@ public final class FreedRows {
     public BoardName board(long number, Moment event) {
         return present(number, event).map(this::nameOf).orElseGet(() -> {
             Source entry = find(new Id128(BOARD, number), boardNumbers, event).orElseThrow();
-            return new BoardName(entry.u32(), entry.text(), entry.u32(), entry.u8() == 1);
+            return new BoardName(entry.u32(), entry.text(), entry.u32(), entry.u8() == 1, entry.u8());
         });
     }
 
@@ -141,7 +148,8 @@ public final class FreedRows {
                 row.tenant(),
                 new String(texts.get(row.idReference()), StandardCharsets.UTF_8),
                 season(row.season()).ordinal(),
-                row.hashesWholeIds());
+                row.hashesWholeIds(),
+                BoardOptions.of(options, row.number()).decimals());
     }
 
     private Season season(long number) {

@@ -215,7 +215,11 @@ final class ArchivedStandings implements Standings {
         return new KeyedEntry(
                 RankKey.of(score),
                 new Entry(
-                        0, state.userOf(score), score.points(), state.profiles().of(board, score.member())));
+                        0,
+                        state.userOf(score),
+                        score.points(),
+                        state.profiles().of(board, score.member()),
+                        state.decimals(board)));
     }
 
     private KeyedEntry entry(Leaderboard board, ArchivedScore score) {
@@ -225,6 +229,12 @@ final class ArchivedStandings implements Standings {
                         .of(board, board.member(Player.of(board.tenant(), state.idOf(board), score.user())))
                         .name();
         return new KeyedEntry(
-                score.key(), new Entry(0, score.user(), score.key().points(), new Profile(name, score.metadata())));
+                score.key(),
+                new Entry(
+                        0,
+                        score.user(),
+                        score.key().points(),
+                        new Profile(name, score.metadata()),
+                        state.decimals(board)));
     }
 }

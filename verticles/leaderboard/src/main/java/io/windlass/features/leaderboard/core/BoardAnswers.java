@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Tie;
@@ -11,6 +12,7 @@ import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.StoredCode;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -71,9 +73,14 @@ public final class BoardAnswers {
             @Property Backend backend,
 
             @Property(example = "100", omitted = true, min = Long.MIN_VALUE)
-            Optional<List<Long>> ranges)
+            Optional<List<Long>> ranges,
+
+            @Property(example = "2", omitted = true) Optional<Integer> decimals,
+            @Property(example = "600", omitted = true) Optional<Integer> graceSeconds)
             implements RecordDocument {
         public static Settings of(Leaderboards state, Leaderboard row) {
+            BoardOptions options = state.optionsOf(row);
+            long point = BigDecimal.TEN.pow(options.decimals()).longValue();
             return new Settings(
                     state.idOf(row),
                     row.rules().operator(),
@@ -84,7 +91,13 @@ public final class BoardAnswers {
                     state.lifecycle().zoneOf(row),
                     Partitioning.of(row),
                     row.rules().isOutside() ? Backend.REDIS : Backend.EMBEDDED,
-                    state.ranges.division(row).map(Ranges.Division::bounds));
+                    state.ranges
+                            .division(row)
+                            .map(ranges -> ranges.bounds().stream()
+                                    .map(units -> units / point)
+                                    .toList()),
+                    Optional.of(options.decimals()).filter(count -> count > 0),
+                    Optional.of(options.graceSeconds()).filter(seconds -> seconds > 0));
         }
     }
 

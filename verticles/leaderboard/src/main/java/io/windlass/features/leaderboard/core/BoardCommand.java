@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Spread;
@@ -100,11 +101,16 @@ public sealed interface BoardCommand extends LeaderboardCommand {
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return decide(state, moment, BoardOptions.NONE);
+        }
+
+        Outcome<Leaderboards> decide(Leaderboards state, Moment moment, BoardOptions options) {
             return opening.decide(
                     state,
                     isAscending,
                     zone,
                     List.of(),
+                    options,
                     numbered -> new BoardEvent.LeaderboardCreated(
                             Cron.end(opening.reset(), zone, moment.timeNanos()),
                             new CreateLeaderboard(numbered, isAscending, zone)));

@@ -4,6 +4,7 @@ import io.windlass.features.leaderboard.archive.ArchivedSeason;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.archive.SpreadLog;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.KeyLock;
@@ -11,7 +12,9 @@ import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.Grace;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.features.leaderboard.staging.StagedSets;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.split.Division;
 import io.windlass.kernel.split.Fork;
@@ -51,6 +54,8 @@ public final class BoardDivision {
                         ClosedSeason.ROWS,
                         Profiles.Erasure.ROWS)
                 .copied(Lifecycle.Successor.ROWS, SpreadLog.CHANGES, Lifecycle.SeasonTie.ROWS)
+                .copied(BoardOptions.ROWS, Grace.ROWS)
+                .copied(StagedSets.TABLES.toArray(RowType<?>[]::new))
                 .kept(Winners.Tally.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .kept(Winners.Unsent.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .sampled(state -> state.scores.count(), BoardDivision::takesScore)

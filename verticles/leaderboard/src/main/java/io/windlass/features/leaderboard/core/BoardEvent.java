@@ -98,7 +98,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
             Leaderboard row = state.leaderboard(leaderboard);
             if (season != 0) {
                 state.lifecycle().closeSeason(row, endsAtNanos, moment);
-                state.winners().begin(row);
+                state.past.begin(row, moment);
             }
             request.ifPresent(asked -> state.lifecycle().count(row, false, asked.season()));
         }

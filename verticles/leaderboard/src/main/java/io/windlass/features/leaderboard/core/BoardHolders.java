@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.rule.NamedRow;
@@ -24,19 +25,24 @@ public final class BoardHolders {
 
     private BoardHolders() {}
 
-    /** Whether a player has a score in the current season. */
-    static boolean isKnown(Leaderboards state, Player player) {
+    /** Whether a player has a score in a season, by default the current one. */
+    static boolean isKnown(Leaderboards state, Player player, Optional<Long> season) {
         return state.find(player.leaderboardName())
+                .flatMap(row -> state.inSeason(row, season))
                 .flatMap(row -> state.score(row, player))
                 .isPresent();
     }
 
     /** The growth by a report with texts. */
-    static Growth growth(Leaderboards state, Player player, Profile.Change change) {
-        if (!isKnown(state, player)) {
+    static Growth growth(Leaderboards state, ReportScore score, Profile.Change change) {
+        Player player = score.player();
+        Optional<Long> season = score.report().season();
+        if (!isKnown(state, player, season)) {
             return Growth.NEW_ITEM;
         }
-        Leaderboard row = state.find(player.leaderboardName()).orElseThrow();
+        Leaderboard row = state.find(player.leaderboardName())
+                .flatMap(now -> state.inSeason(now, season))
+                .orElseThrow();
         Profile old = state.profiles().of(row, row.member(player));
         Profile.Change replaced = new Profile.Change(
                 change.name().map(any -> old.name()), change.metadata().map(any -> old.metadata()));
@@ -57,6 +63,10 @@ public final class BoardHolders {
         }
         if (row instanceof KeyRow key) {
             return Optional.of((key.isHash() ? HASH : LEADERBOARD).of(key.tenant(), key.id()));
+        }
+        if (row instanceof Score score && state.staged.sets.contains(score.season())) {
+            Formula formula = state.staged.sets.get(score.season()).formula();
+            return Optional.of(LEADERBOARD.of(formula.tenant(), formula.key()));
         }
         // Otherwise a new leaderboard would answer for a deleted one with its id.
         return number(state, row)

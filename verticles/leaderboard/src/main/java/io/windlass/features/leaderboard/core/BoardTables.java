@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.archive.SpreadLog;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.KeyLock;
@@ -10,7 +11,9 @@ import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.Grace;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.features.leaderboard.staging.StagedSets;
 import io.windlass.kernel.table.RowType;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +45,8 @@ public final class BoardTables {
         all.addAll(Ranges.CHANNELS.all());
         all.addAll(FreedRows.TABLES);
         all.addAll(SeasonArchive.TABLES);
-        all.add(KeyLock.ROWS);
+        all.addAll(List.of(KeyLock.ROWS, BoardOptions.ROWS, Grace.ROWS));
+        all.addAll(StagedSets.TABLES);
         return all;
     }
 }

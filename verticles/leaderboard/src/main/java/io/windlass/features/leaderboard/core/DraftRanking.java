@@ -68,7 +68,7 @@ final class DraftRanking {
     }
 
     /** Up to {@code limit} entries without ranks and profiles, from the index {@code from} on. */
-    List<LeaderboardView.Entry> read(int from, int limit) {
+    List<LeaderboardView.Entry> read(int from, int limit, int decimals) {
         int count = Math.max(0, Math.min(limit, size() - from));
         tables.spend((long) count * Rehearsal.ROW_WORK);
         // A member's place differs from its committed one by at most the number of changes.
@@ -85,11 +85,11 @@ final class DraftRanking {
         while (entries.size() < count) {
             Optional<Score> next = old < ranking.size() ? Optional.of(committedAt(old)) : Optional.empty();
             if (fresh < entered.size() && (next.isEmpty() || ORDER.compare(entered.rows.get(fresh), next.get()) < 0)) {
-                entries.add(entry(entered.rows.get(fresh++)));
+                entries.add(entry(entered.rows.get(fresh++), decimals));
             } else {
                 old++;
                 next.filter(row -> !changed.containsKey(row.member()))
-                        .map(this::entry)
+                        .map(row -> entry(row, decimals))
                         .ifPresent(entries::add);
             }
         }
@@ -102,8 +102,8 @@ final class DraftRanking {
         return place - left.count(isAhead) + entered.count(isAhead);
     }
 
-    private LeaderboardView.Entry entry(Score row) {
-        return new LeaderboardView.Entry(0, draft.userOf(row), row.points(), Profile.NONE);
+    private LeaderboardView.Entry entry(Score row, int decimals) {
+        return new LeaderboardView.Entry(0, draft.userOf(row), row.points(), Profile.NONE, decimals);
     }
 
     private Score committedAt(int place) {

@@ -42,6 +42,11 @@ public final class Drafts {
         return committed;
     }
 
+    /** Whether the season with a number has a committed row. */
+    public boolean isCommitted(long season) {
+        return committed.seasons.contains(Key.of(season));
+    }
+
     public boolean isDraft() {
         return source instanceof Rehearsal;
     }

@@ -22,6 +22,7 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 DropEmptyKeys,
                 SeasonCommand,
                 RangeCommand,
+                OptionsCommand,
                 WinnersCommand {
     /** The event that deletes a leaderboard which is not spread. */
     static Event<Leaderboards> deletion(Leaderboard row, String id) {

@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.record.Pages;
@@ -26,47 +27,46 @@ public final class LeaderboardDocuments {
     /** The notice that drops the season with this ordinal in external consumers. */
     static Notice deleted(BoardCommand deletion, FreedRows.BoardName board, int season) {
         RankedBy by = board.hashesWholeIds() ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS;
-        String id = deletion.id();
+        return deleted(
+                deletion.tenant(), deletion.id(), season, deletion.spread() == 0 ? Optional.empty() : Optional.of(by));
+    }
+
+    public static Notice deleted(int tenant, String id, int season, Optional<Notice.MemberRouting> routing) {
         Document data = out -> {
             out.text("leaderboard", id);
             out.number("season", season);
             out.flag("deleted", true);
         };
-        return new Notice(
-                deletion.tenant(),
-                id + "/",
-                data,
-                Optional.of(Notice.Score.drop(
-                        set(id, season), deletion.spread() == 0 ? Optional.empty() : Optional.of(by))));
+        return new Notice(tenant, id + "/", data, Optional.of(Notice.Score.drop(set(id, season), routing)));
     }
 
-    public static void points(DocumentWriter out, String user, Points points) {
+    public static void points(DocumentWriter out, String user, Points points, int decimals) {
         out.text("user", user);
-        out.number("score", points.first());
+        Units.write(out, "score", points.first(), decimals);
         out.number("subscore", points.second());
     }
 
     /** Writes the score of a user, or nulls if there is none. */
-    public static void held(DocumentWriter out, String user, Held held) {
+    public static void held(DocumentWriter out, String user, Held held, int decimals) {
         if (held.isNothing()) {
             out.text("user", user);
             out.absent("score");
             out.absent("subscore");
         } else {
-            points(out, user, held.points());
+            points(out, user, held.points(), decimals);
         }
     }
 
     static Document entry(Entry entry) {
         return out -> {
             out.number("rank", entry.rank());
-            points(out, entry.user(), entry.points());
+            points(out, entry.user(), entry.points(), entry.decimals());
             entry.profile().write(out);
         };
     }
 
     /** The answer to a reported score: the user's current score and the log position. */
-    public record Reported(String user, Points points, Moment moment) implements Document {
+    public record Reported(String user, Points points, int decimals, Moment moment) implements Document {
         /** Unwraps a response that may be {@link Ranked}. */
         public static Reported of(Document told) {
             return (Reported) (told instanceof Ranked ranked ? ranked.unranked : told);
@@ -74,7 +74,7 @@ public final class LeaderboardDocuments {
 
         @Override
         public void write(DocumentWriter out) {
-            LeaderboardDocuments.points(out, user, points);
+            LeaderboardDocuments.points(out, user, points, decimals);
             out.text("position", moment.position());
         }
     }
@@ -96,7 +96,7 @@ public final class LeaderboardDocuments {
     /**
      * Builds the notice for external consumers; empty {@code points} mean the score was removed.
      */
-    public static Notice notice(Player player, int ordinal, Optional<Points> points) {
+    public static Notice notice(Player player, int ordinal, Optional<Points> points, int decimals) {
         String leaderboard = player.leaderboard();
         return new Notice(
                 player.tenant(),
@@ -104,10 +104,14 @@ public final class LeaderboardDocuments {
                 out -> {
                     out.text("leaderboard", leaderboard);
                     out.number("season", ordinal);
-                    held(out, player.user(), points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
+                    held(out, player.user(), points.map(has -> new Held(has, 1)).orElse(Held.NOTHING), decimals);
                 },
                 Optional.of(new Notice.Score(
-                        set(leaderboard, ordinal), player.user(), points.map(Points::first), Optional.empty())));
+                        set(leaderboard, ordinal),
+                        player.user(),
+                        points.map(Points::first),
+                        decimals,
+                        Optional.empty())));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.score.ScoreType;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
@@ -56,10 +57,12 @@ public final class LeaderboardFields {
 
     public static final Field<String> ID = Field.path("id", ID_TYPE, "chess");
     public static final Field<String> USER = Field.body("user", ID_TYPE, "u1");
-    public static final Field<Long> SCORE = Field.optional("score", new FieldType.Alternative<>(SCORE_TYPE), "120");
-    public static final Field<Long> DELTA =
-            Field.optional("delta", FieldTypes.whole(-Long.MAX_VALUE, Long.MAX_VALUE), "5");
+    public static final Field<Number> SCORE =
+            Field.optional("score", new FieldType.Alternative<>(new ScoreType()), "120");
+    public static final Field<Number> DELTA = Field.optional("delta", new ScoreType(-Long.MAX_VALUE), "5");
     public static final Field<Long> SUBSCORE = Field.optional("subscore", SCORE_TYPE, "7");
+    public static final Field<Long> REPORTED_SEASON =
+            Field.optional("season", new FieldType.Alternative<>(FieldTypes.whole(1, SEASONS_MAX)), "1");
     public static final Field<String> EVENT_ID = Field.optional("event_id", ID_TYPE, "e1");
 
     /** The leaderboard id and, below, the user id under their Redis names. */

@@ -43,7 +43,11 @@ public enum LeaderboardRejection implements Rejection {
             Retry.NEVER,
             "A deleted leaderboard with another partitioning had this id, and its copy in Redis: use another id"),
     /** Only a past season can be deleted. */
-    SEASON_RUNNING(1146, 409, Retry.SAME_ID, "The season is running: end it first");
+    SEASON_RUNNING(1146, 409, Retry.SAME_ID, "The season is running: end it first"),
+    /** A report names a season whose grace is over. */
+    SEASON_CLOSED(1147, 409, Retry.NEVER, "The season has ended, and its grace_seconds are over"),
+    /** The frames of the binary protocol have whole scores. */
+    LEADERBOARD_HAS_DECIMALS(1148, 409, Retry.NEVER, "The leaderboard has decimals: report its scores as JSON");
 
     private final Terms terms;
 

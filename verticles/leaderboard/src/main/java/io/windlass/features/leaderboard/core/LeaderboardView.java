@@ -15,6 +15,7 @@ import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowFollower;
 import io.windlass.kernel.table.Rows;
@@ -54,11 +55,17 @@ public final class LeaderboardView implements RowFollower, Standings {
      * @param user the user's id
      * @param points the score and sub-score
      * @param profile the name and metadata
+     * @param decimals those of the score
      */
-    public record Entry(long rank, String user, Points points, Profile profile) {
+    public record Entry(
+            long rank,
+            String user,
+            Points points,
+            Profile profile,
+            @Since(5) int decimals) {
         /** Returns a copy with another rank. */
         public Entry ranked(long other) {
-            return new Entry(other, user, points, profile);
+            return new Entry(other, user, points, profile, decimals);
         }
 
         /** Sorts by points, the best first. The sort is stable. */
@@ -209,7 +216,7 @@ public final class LeaderboardView implements RowFollower, Standings {
             row--;
             if (Score.season(scores.wordAt(row, Score.OWNERS)) == leaderboard.season()
                     && Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT))) {
-                found.add(new Entry(0, user(row), points(row), Profile.NONE));
+                found.add(new Entry(0, user(row), points(row), Profile.NONE, state.decimals(leaderboard)));
             }
         }
         return row;
@@ -340,7 +347,8 @@ public final class LeaderboardView implements RowFollower, Standings {
                 rank,
                 user(row),
                 points(row),
-                profiles.isEmpty() ? Profile.NONE : profiles.of(leaderboard, member(row)));
+                profiles.isEmpty() ? Profile.NONE : profiles.of(leaderboard, member(row)),
+                state.decimals(leaderboard));
     }
 
     Id128 member(int row) {
@@ -364,7 +372,18 @@ public final class LeaderboardView implements RowFollower, Standings {
         return state.text(Score.userReference(scores.wordAt(row, Score.OWNERS)));
     }
 
-    Ranking ranking(long season) {
+    /** Up to {@code limit} scores of a season in their order, behind a key that need not exist any more. */
+    public List<Score> after(long season, Optional<RankKey> last, int limit) {
+        Leaderboard board = DropEmptyKeys.EMPTY.in(season, Leaderboard.NEVER);
+        int from = last.map(key ->
+                        DraftRanking.search(size(board), at -> keyAt(board, at).compareTo(key) <= 0))
+                .orElse(0);
+        return members(season, from, limit).stream()
+                .map(member -> state.row(member).orElseThrow())
+                .toList();
+    }
+
+    public Ranking ranking(long season) {
         return rankings.find(season);
     }
 

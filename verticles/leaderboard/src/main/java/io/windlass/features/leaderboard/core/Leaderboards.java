@@ -4,20 +4,23 @@ import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
-import io.windlass.features.leaderboard.score.ScoreChange;
 import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.features.leaderboard.season.ClosedSeasons;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.features.leaderboard.staging.StagedSets;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -46,14 +49,16 @@ public final class Leaderboards implements ChannelState {
     public final FreedRows freed;
     public final Ranges ranges;
     public final Forks forks;
+    public final StagedSets staged;
     public final BoardNews news = new BoardNews(this);
-    private final Rows<Leaderboard> leaderboards;
+    public final Records<Long, BoardOptions.OptionsRow> options;
+    final Rows<Leaderboard> leaderboards;
     private final Leaderboard.Finder finder;
 
-    private final Rows<Season> seasons;
+    final Rows<Season> seasons;
 
     final Rows<Score> scores;
-    private final Rows<DecidedId> events;
+    final Rows<DecidedId> events;
     private final ByteStore bytes;
     private final LeaderboardView view;
     private final SeasonEnds ends = new SeasonEnds();
@@ -84,6 +89,7 @@ public final class Leaderboards implements ChannelState {
         this.scores = source.rows(Score.ROWS);
         this.events = source.rows(EVENTS);
         this.bytes = source.bytes();
+        this.options = BoardOptions.ROWS.in(source);
         this.byName = new NameIndex<>(
                 row -> numbered(leaderboards.wordAt(row, 0)).filter(one -> !one.isDeleted()),
                 Leaderboard::tenant,
@@ -100,6 +106,12 @@ public final class Leaderboards implements ChannelState {
         this.keys = new Keyspace(source, committed.map(Leaderboards::keys));
         this.drafts = new Drafts(this, source, committed.orElse(this));
         this.ranges = new Ranges(this, source);
+        this.staged = new StagedSets(
+                source,
+                (name, row) -> find(name)
+                        .filter(board -> !profiles.of(board.in(row.season(), Leaderboard.NEVER), row.member())
+                                .equals(Profile.NONE))
+                        .isPresent());
         leaderboards.follow(index);
         leaderboards.follow(news);
         leaderboards.follow(ends);
@@ -249,7 +261,7 @@ public final class Leaderboards implements ChannelState {
                 .orElse(view);
     }
 
-    boolean hasRoomForSeason(boolean isRanged) {
+    public boolean hasRoomForSeason(boolean isRanged) {
         return freed.seasonNumbers.hasRoom(isRanged ? 2 : 1);
     }
 
@@ -300,7 +312,7 @@ public final class Leaderboards implements ChannelState {
         return row.resetReference() == 0 ? "" : text(row.resetReference());
     }
 
-    String userOf(Score row) {
+    public String userOf(Score row) {
         return text(row.userReference());
     }
 
@@ -309,51 +321,28 @@ public final class Leaderboards implements ChannelState {
         return new String(bytes.get(reference), StandardCharsets.UTF_8);
     }
 
-    /** Stores a member's new points and records the event id, if any. */
-    void score(Scored event, long sequence) {
-        Leaderboard leaderboard = leaderboard(event.leaderboard());
-        if (leaderboard.isRedisOnly()) {
-            leaderboards.put(leaderboard.without(Leaderboard.REDIS_ONLY));
-        }
-        place(leaderboard, event.member(), event.user(), event.after(), sequence);
-        // Event ids are deduplicated across seasons, so remove the season from the key.
-        Id128 player = Leaderboard.member(event.member(), leaderboard.season());
-        Id128 scope = Leaderboard.eventScope(player, leaderboard.number(), leaderboard.flags());
-        event.event().ifPresent(id -> events.add(new DecidedId(scope, id.value(), sequence, 0)));
+    public BoardOptions optionsOf(Leaderboard row) {
+        return BoardOptions.of(options, row.number());
     }
 
-    /** Stores the scores of {@code event}, opening the leaderboard first if necessary. */
-    void put(ScoresPut event, Moment moment) {
-        PutScores command = event.cause();
-        Id128 name = command.name();
-        Optional<Leaderboard> found = find(name);
-        if (found.isEmpty()) {
-            lifecycle.open(new OpenLeaderboard(command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""), moment);
-            if (freed.boardNumbers.mayHaveFreed()) {
-                leaderboards.put(find(name).orElseThrow().flagged(Leaderboard.REDIS_ONLY));
-            }
-            found = find(name);
-        }
-        Leaderboard leaderboard = found.orElseThrow();
-        for (int i = 0; i < event.changes().size(); i++) {
-            ScoreChange change = event.changes().get(i);
-            Player player = event.player(change);
-            Optional<String> user = Optional.of(player.user());
-            Id128 member = leaderboard.member(player);
-            place(leaderboard, member, user, change.after(), moment.sequence());
-        }
+    public int decimals(Leaderboard row) {
+        return optionsOf(row).decimals();
     }
 
-    /** Clears the scores of the command's members. */
-    void remove(RemoveMembers command) {
-        find(BoardKeys.name(command.tenant(), command.leaderboard()))
-                .ifPresent(row -> command.players().forEach(one -> remove(row, one)));
+    /** Opens the leaderboard of a new Redis key. Called by events only. */
+    public Leaderboard openKey(int tenant, String key, Moment moment) {
+        Id128 name = BoardKeys.name(tenant, key);
+        lifecycle.open(new OpenLeaderboard(tenant, Rules.USUAL, 0, key, ""), moment);
+        if (freed.boardNumbers.mayHaveFreed()) {
+            leaderboards.put(find(name).orElseThrow().flagged(Leaderboard.REDIS_ONLY));
+        }
+        return find(name).orElseThrow();
     }
 
     /** Clears a player's name, and the score with its metadata in the leaderboard's season. */
     void remove(Leaderboard leaderboard, Player player) {
         score(leaderboard, player).ifPresent(row -> {
-            scores.put(row.having(Held.NOTHING));
+            put(row.having(Held.NOTHING));
             profiles.remove(leaderboard, player);
             ranges.changed(leaderboard, row.member(), Optional.of(row));
             ranges.renamed(leaderboard, player);
@@ -364,7 +353,7 @@ public final class Leaderboards implements ChannelState {
     public void revoke(long leaderboard, long season, Id128 member, Held restored, long sequence) {
         leaderboards.put(leaderboard(leaderboard).revoked(sequence));
         Score lost = row(member).orElseThrow();
-        scores.put(lost.having(restored));
+        put(lost.having(restored));
         profiles.removeMetadata(member);
         ranges.changed(leaderboard(leaderboard), member, Optional.of(lost));
         lifecycle.amend(leaderboard, season, sequence);
@@ -379,7 +368,7 @@ public final class Leaderboards implements ChannelState {
         Optional<Score> row = scores.find(Key.of(member));
         Optional<Score> before = row.filter(Score::isRanked);
         boolean isSame = before.isPresent() && before.get().points().equals(points);
-        scores.put(new Score(
+        put(new Score(
                 member,
                 points,
                 isSame ? before.get().reachedAt() : sequence,
@@ -388,6 +377,11 @@ public final class Leaderboards implements ChannelState {
                 leaderboard.rules().isOutside(),
                 leaderboard.isAscending()));
         ranges.changed(leaderboard, member, before);
+    }
+
+    private void put(Score row) {
+        scores.put(row);
+        staged.changed(row);
     }
 
     long store(String text) {

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.archive.SpreadLog.SpreadChange;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.board.Tie;
@@ -26,8 +27,6 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Opens, changes and deletes the leaderboards of a partition, and ends their seasons. */
@@ -169,25 +168,6 @@ public final class Lifecycle {
                 .number();
     }
 
-    /** The table of the spread leaderboards, for edges. */
-    public SpreadNames spreadNames() {
-        return new SpreadNames(
-                spread.count() + SpreadNames.FIRST,
-                Set.copyOf(spreadNames(row -> true)),
-                Set.copyOf(spreadNames(Leaderboard::isAscending)),
-                spreadNames(Leaderboard::isRanged),
-                KeyRule.of(state).filter(KeyRule::isNew),
-                spreadNames(Leaderboard::hashesWholeIds));
-    }
-
-    private List<Id128> spreadNames(Predicate<Leaderboard> isWanted) {
-        return spread.openings()
-                .map(opening -> state.leaderboard(opening.leaderboard()))
-                .filter(row -> !row.isDeleted() && isWanted.test(row))
-                .map(row -> BoardKeys.name(row.tenant(), state.idOf(row)))
-                .toList();
-    }
-
     /** Returns, in order, the commands that repeat the changes numbered above {@code after}. */
     public List<Command<Leaderboards>> spreadChanges(long after) {
         List<Command<Leaderboards>> commands = new ArrayList<>();
@@ -212,10 +192,13 @@ public final class Lifecycle {
         if (change.isEmpty()) {
             OpenLeaderboard opening = new OpenLeaderboard(row.tenant(), row.rules(), number, id, state.resetOf(row));
             var creation = new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row));
-            return row.isRanged()
-                    ? new RangeCommand.OpenRanges(
-                            creation, state.ranges.division(row).orElseThrow(), Optional.of(row.openedAtNanos()))
-                    : creation.inOldestFormat();
+            return OptionsCommand.opening(
+                    creation,
+                    state.ranges
+                            .division(row)
+                            .map(ranges ->
+                                    new RangeCommand.OpenRanges(creation, ranges, Optional.of(row.openedAtNanos()))),
+                    state.optionsOf(row));
         }
         if (change.get().isDeletion()) {
             return change.get().endedSeason() > 0
@@ -223,17 +206,21 @@ public final class Lifecycle {
                             row.tenant(), id, number, change.get().endedSeason())
                     : new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
         }
-        return change.get().endedSeason() > 0
-                ? new BoardCommand.EndSeason(
-                        row.tenant(), id, number, change.get().endedSeason())
-                : new BoardCommand.ChangeLeaderboard(
-                        row.tenant(),
-                        id,
-                        number,
-                        Optional.of(row.rules().operator()),
-                        Optional.empty(),
-                        Optional.of(state.resetOf(row)),
-                        Optional.of(zoneOf(row)));
+        if (change.get().endedSeason() > 0) {
+            return new BoardCommand.EndSeason(
+                    row.tenant(), id, number, change.get().endedSeason());
+        }
+        var settings = new BoardCommand.ChangeLeaderboard(
+                row.tenant(),
+                id,
+                number,
+                Optional.of(row.rules().operator()),
+                Optional.empty(),
+                Optional.of(state.resetOf(row)),
+                Optional.of(zoneOf(row)));
+        return state.options.contains(row.number())
+                ? new OptionsCommand.ChangeGrace(settings, state.optionsOf(row).graceSeconds())
+                : settings;
     }
 
     /** The outcome of a numbered change that comes too early or again. */
@@ -267,7 +254,7 @@ public final class Lifecycle {
         state.keys().removeExpiry(name);
         // Its scores are marked with their order, and have no copies.
         state.find(name)
-                .filter(row -> (row.flags() & Leaderboard.ASCENDING) != flags)
+                .filter(row -> (row.flags() & Leaderboard.ASCENDING) != flags || state.options.contains(row.number()))
                 .ifPresent(this::delete);
         Optional<Leaderboard> existing = state.find(name);
         long number = existing.map(Leaderboard::number).orElseGet(() -> state.freed.boardNumbers.take(1));
@@ -308,6 +295,7 @@ public final class Lifecycle {
     public boolean isPlain(Leaderboard board) {
         return board.rules().equals(Leaderboard.Rules.USUAL)
                 && !board.isAscending()
+                && (!board.isClaimed() || state.optionsOf(board).equals(BoardOptions.NONE))
                 && board.endsAtNanos() == Leaderboard.NEVER
                 && state.season(board.season()).ordinal() == 1;
     }
@@ -356,7 +344,7 @@ public final class Lifecycle {
     }
 
     /** Adds a season, and its twin if the leaderboard has {@link Ranges}; returns its number. */
-    private long beginSeason(int flags, int ordinal, long before, Moment moment) {
+    public long beginSeason(int flags, int ordinal, long before, Moment moment) {
         int width = (flags & Leaderboard.RANGED) == 0 ? 1 : 2;
         long first = state.freed.seasonNumbers.take(width);
         for (int i = 0; i < width; i++) {

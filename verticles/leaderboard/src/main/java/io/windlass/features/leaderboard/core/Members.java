@@ -38,6 +38,10 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
         return isDraft() ? draft().size() : leaderboard.map(state.view()::size).orElse(0);
     }
 
+    public int decimals() {
+        return leaderboard.isPresent() ? state.decimals(leaderboard.get()) : 0;
+    }
+
     private boolean isDraft() {
         return leaderboard.isPresent() && state.drafts().isDraft();
     }
@@ -78,7 +82,7 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     private List<Entry> readByRank(int from, int count) {
         return isDraft()
-                ? draft().read(from, count)
+                ? draft().read(from, count, decimals())
                 : leaderboard
                         .map(there -> state.view().read(there, from, count))
                         .orElse(List.of());

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -21,7 +22,8 @@ public record MembersRemoved(@Width(4) long count, @Width(4) long season, Remove
         implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override
     public void evolve(Leaderboards state, Moment moment) {
-        state.remove(cause);
+        state.find(BoardKeys.name(cause.tenant(), cause.leaderboard()))
+                .ifPresent(row -> cause.players().forEach(one -> state.remove(row, one)));
     }
 
     @Override
@@ -33,7 +35,8 @@ public record MembersRemoved(@Width(4) long count, @Width(4) long season, Remove
     @Override
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         return cause.players().stream()
-                .map(one -> LeaderboardDocuments.notice(one, committed.freed.ordinal(season, moment), Optional.empty()))
+                .map(one ->
+                        LeaderboardDocuments.notice(one, committed.freed.ordinal(season, moment), Optional.empty(), 0))
                 .toList();
     }
 

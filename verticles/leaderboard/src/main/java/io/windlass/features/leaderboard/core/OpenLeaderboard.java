@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
@@ -35,7 +36,8 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Outcome<Leaderboards> outcome = decide(state, false, Cron.UTC, List.of(), LeaderboardOpened::new);
+        Outcome<Leaderboards> outcome =
+                decide(state, false, Cron.UTC, List.of(), BoardOptions.NONE, LeaderboardOpened::new);
         if (!rules.isRankedHere()) {
             return outcome;
         }
@@ -57,6 +59,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
             boolean isAscending,
             String zone,
             List<Long> bounds,
+            BoardOptions options,
             Function<OpenLeaderboard, Event<Leaderboards>> event) {
         Optional<Outcome<Leaderboards>> outOfTurn = state.lifecycle().outOfTurn(spread);
         if (outOfTurn.isPresent()) {
@@ -68,7 +71,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
         boolean isOvertaken =
                 spread > 0 && existing.isPresent() && !existing.get().rules().isSpread();
         if (existing.isPresent() && !isOvertaken) {
-            Differences differs = differences(state, existing.get(), isAscending, zone, bounds);
+            Differences differs = differences(state, existing.get(), isAscending, zone, bounds, options);
             return differs.isEmpty()
                     ? Outcome.answered(Answer.done(BoardAnswers.Settings.of(state, existing.get())))
                     : Outcome.answered(
@@ -88,7 +91,12 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
 
     /** Returns the fields in which {@code existing} differs from this request. */
     public Differences differences(
-            Leaderboards state, Leaderboard existing, boolean isAscending, String zone, List<Long> bounds) {
+            Leaderboards state,
+            Leaderboard existing,
+            boolean isAscending,
+            String zone,
+            List<Long> bounds,
+            BoardOptions options) {
         Rules other = existing.rules();
         return new Differences()
                 .compare("operator", rules.operator(), other.operator())
@@ -104,7 +112,12 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
                                 .orElse(List.of()))
                 .compare("backend", rules.isOutside(), other.isOutside())
                 .compare("order", isAscending, existing.isAscending())
-                .compare("time_zone", zone, state.lifecycle().zoneOf(existing));
+                .compare("time_zone", zone, state.lifecycle().zoneOf(existing))
+                .compare("decimals", options.decimals(), state.decimals(existing))
+                .compare(
+                        "grace_seconds",
+                        options.graceSeconds(),
+                        state.optionsOf(existing).graceSeconds());
     }
 
     OpenLeaderboard numbered(long number) {

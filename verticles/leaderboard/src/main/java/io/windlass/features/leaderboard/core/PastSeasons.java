@@ -13,6 +13,7 @@ import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.OutsideScan;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.Grace;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
@@ -22,6 +23,7 @@ import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -30,6 +32,7 @@ import java.util.function.IntPredicate;
 public final class PastSeasons {
     final SeasonArchive archive;
     final SeasonSteps steps;
+    final Records<Long, Grace> graces;
 
     private final Leaderboards state;
     private final Rows<Season> seasons;
@@ -40,11 +43,34 @@ public final class PastSeasons {
     PastSeasons(Leaderboards state, TableSource source) {
         this.state = state;
         this.archive = new SeasonArchive(source);
-        this.steps = new SeasonSteps(state, archive, new OutsideScan(source.rows(Score.ROWS)));
+        this.graces = Grace.ROWS.in(source);
+        this.steps = new SeasonSteps(
+                state, archive, graces.sortedBy(Grace::untilNanos), new OutsideScan(source.rows(Score.ROWS)));
         this.seasons = source.rows(Season.ROWS);
         this.closed = source.rows(ClosedSeason.ROWS);
         this.ties = Lifecycle.SeasonTie.ROWS.in(source);
         this.totals = Ranges.SeasonTotal.ROWS.in(source);
+    }
+
+    /** Begins the grace of a season that has just ended, or else its tally. */
+    void begin(Leaderboard ended, Moment moment) {
+        long grace = Duration.ofSeconds(state.optionsOf(ended).graceSeconds()).toNanos();
+        if (grace == 0) {
+            state.winners().begin(ended);
+        } else {
+            graces.put(new Grace(ended.season(), ended.number(), moment.timeNanos() + grace));
+        }
+    }
+
+    /** Whether a season has ended, and its ranks are not final yet. */
+    public boolean isInGrace(long season) {
+        return graces.contains(season);
+    }
+
+    boolean takesLateScores(long season, Moment moment) {
+        return graces.find(season)
+                .filter(grace -> moment.timeNanos() < grace.untilNanos())
+                .isPresent();
     }
 
     /** Whether a season has begun to leave memory. It has no copies in {@link Ranges} from then on. */
@@ -164,6 +190,7 @@ public final class PastSeasons {
 
     /** Takes a past season with its twin out of its leaderboard, and leaves their rows to {@link SeasonSteps}. */
     void delete(Leaderboard board, long season, Moment moment) {
+        graces.removeIfPresent(season);
         Season later = state.season(board.season());
         while (later.before() != season) {
             later = state.season(later.before());
@@ -182,6 +209,19 @@ public final class PastSeasons {
             archive.seasons.put(ArchivedSeason.begin(number, board.number(), moment.sequence())
                     .in(Stage.DELETED));
         }
+    }
+
+    /** Puts a staged season in the place of the current one, whose members are freed later. Called by events only. */
+    public void replace(Leaderboard board, long staged, Moment moment) {
+        Season old = state.season(board.season());
+        seasons.put(new Season(staged, old.ordinal(), old.before(), old.beganAtNanos(), 0));
+        state.leaderboards.put(board.in(staged, board.endsAtNanos()));
+        discard(old.number(), moment);
+    }
+
+    /** Leaves a season that no leaderboard has to {@link SeasonSteps}. Called by events only. */
+    public void discard(long season, Moment moment) {
+        archive.seasons.put(ArchivedSeason.begin(season, 0, moment.sequence()).in(Stage.DELETED));
     }
 
     /** Frees a score or a gap of a deleted season, or a copy with its name. */

@@ -59,7 +59,15 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
                 && !scored.report().after(Operator.SET, false, before).equals(Optional.of(scored.after()));
         Profile.Change kept = isWorse ? new Profile.Change(change.name(), Optional.empty()) : change;
         var rest = change.metadata().isPresent() ? new Outcome.Logged<Leaderboards>(List.of(scored)) : logged;
-        return rest.behind(new ProfileSet(new SetProfile(scored.leaderboard(), player, kept)));
+        return rest.behind(texts(scored, player, kept));
+    }
+
+    /** The event that sets the texts of a report. */
+    static LeaderboardEvent texts(Scored scored, Player player, Profile.Change change) {
+        SetProfile texts = new SetProfile(scored.leaderboard(), player, change);
+        return scored.report().season().isEmpty()
+                ? new ProfileSet(texts)
+                : new LateProfileSet(new SetLateProfile(texts, Leaderboard.seasonOf(player, scored.member())));
     }
 
     /** A {@link ReportScore} with texts. */
@@ -72,7 +80,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
         @Override
         public Growth growth(Leaderboards state) {
-            return BoardHolders.growth(state, score.player(), change);
+            return BoardHolders.growth(state, score, change);
         }
 
         @Override
@@ -97,7 +105,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
         @Override
         public Growth growth(Leaderboards state) {
-            return BoardHolders.growth(state, event.score().player(), change);
+            return BoardHolders.growth(state, event.score(), change);
         }
 
         @Override
@@ -137,7 +145,10 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
     record ProfileSet(SetProfile cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            Leaderboard row = state.leaderboard(cause.leaderboard);
+            apply(state, state.leaderboard(cause.leaderboard));
+        }
+
+        private void apply(Leaderboards state, Leaderboard row) {
             String name = row.isRanged()
                     ? state.profiles().of(row, row.member(cause.player)).name()
                     : "";
@@ -145,6 +156,26 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
             if (!cause.change.name().orElse(name).equals(name)) {
                 state.ranges.renamed(row, cause.player);
             }
+        }
+    }
+
+    /** The part of a report that sets its texts in the season with this number; never sent alone. */
+    @Message(value = 0x025C, format = 5)
+    record SetLateProfile(SetProfile texts, long season) implements PlayerCommand {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return state.numbered(texts.leaderboard).isEmpty()
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new LateProfileSet(this));
+        }
+    }
+
+    @Message(value = 0x02DC, format = 5)
+    record LateProfileSet(SetLateProfile cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Leaderboard row = state.leaderboard(cause.texts.leaderboard);
+            new ProfileSet(cause.texts).apply(state, row.in(cause.season, Leaderboard.NEVER));
         }
     }
 
@@ -203,7 +234,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
             return List.of(LeaderboardDocuments.notice(
-                    cause.player, committed.freed.ordinal(season, moment), Optional.empty()));
+                    cause.player, committed.freed.ordinal(season, moment), Optional.empty(), 0));
         }
     }
 

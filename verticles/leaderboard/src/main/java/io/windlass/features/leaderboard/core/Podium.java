@@ -44,23 +44,23 @@ record Podium(int total, List<Winner> winners) {
         return winners.stream().mapToInt(Winner::bytes).sum() > PODIUM_BYTES;
     }
 
-    void show(DocumentWriter out) {
+    void show(DocumentWriter out, int decimals) {
         out.number("total", total);
         out.list(
                 "winners",
-                LeaderboardDocuments.entries(entries().subList(0, winners.size() - (isTruncated() ? 1 : 0))));
+                LeaderboardDocuments.entries(entries(decimals).subList(0, winners.size() - (isTruncated() ? 1 : 0))));
         out.flag("truncated", isTruncated());
     }
 
-    List<Entry> entries() {
+    List<Entry> entries(int decimals) {
         return winners.stream()
-                .map(one -> new Entry(one.rank, one.user, one.points, new Profile(one.name, List.of())))
+                .map(one -> new Entry(one.rank, one.user, one.points, new Profile(one.name, List.of()), decimals))
                 .toList();
     }
 
     /** Joins two parts of a leaderboard with shared ranks. */
     Podium and(Podium other, boolean isAscending) {
-        List<Entry> all = Stream.concat(entries().stream(), other.entries().stream())
+        List<Entry> all = Stream.concat(entries(0).stream(), other.entries(0).stream())
                 .map(one -> one.ranked(0))
                 .distinct()
                 .toList();

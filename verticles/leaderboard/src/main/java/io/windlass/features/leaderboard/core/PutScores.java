@@ -3,18 +3,24 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,20 +30,27 @@ import java.util.Optional;
  * missing leaderboard is opened with the default rules.
  *
  * <pre>
- *   flags u8 | tenant u32 | leaderboard text | count u32 | (score u64 | user text) of each
+ *   flags u8 (64 = has decimals) | [decimals u8]
+ *   | tenant u32 | leaderboard text | count u32 | (score u64 | user text) of each
  * </pre>
  *
  * @param flags the options of {@code ZADD} as bits
  * @param tenant the owning tenant
  * @param leaderboard the leaderboard id
  * @param entries at least one, and only one with {@link #ADDS}
+ * @param decimals those of the {@link Units} of the entries; in an event, those of the leaderboard
  */
 @Message(value = PutScores.NUMBER, format = 1)
-public record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries)
-        implements MemberChange, PackableCommand<Leaderboards> {
+public record PutScores(
+        int flags,
+        int tenant,
+        String leaderboard,
+        List<Entry> entries,
+        @Since(5) int decimals) implements MemberChange, PackableCommand<Leaderboards> {
     static final int NUMBER = 0x0204;
 
     private static final int PACKED_ENTRIES_MAX = 8;
+    private static final int HAS_DECIMALS = 64;
 
     /** {@code NX}: only adds new members. */
     public static final int NEW_ONLY = 1;
@@ -60,13 +73,22 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
     /** A member with its new score or increment. */
     public record Entry(Player player, long score) {}
 
+    public PutScores(int flags, int tenant, String leaderboard, List<Entry> entries) {
+        this(flags, tenant, leaderboard, entries, 0);
+    }
+
     boolean has(int flag) {
         return (flags & flag) != 0;
     }
 
     @Override
     public void write(Sink sink) {
-        sink.u8(flags).u32(tenant).text(leaderboard).u32(entries.size());
+        if (decimals == 0) {
+            sink.u8(flags);
+        } else {
+            sink.u8(flags | HAS_DECIMALS).u8(decimals);
+        }
+        sink.u32(tenant).text(leaderboard).u32(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             sink.u64(entries.get(i).score()).text(entries.get(i).player().user());
         }
@@ -79,7 +101,8 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
 
     @Override
     public Answer answer(Event<Leaderboards> event) {
-        return ScoreChanges.answer(this, ((ScoresPut) event).result());
+        ScoresPut put = (ScoresPut) event;
+        return ScoreChanges.answer(put.cause(), put.result());
     }
 
     /** The hashed key of the leaderboard. */
@@ -94,7 +117,8 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
 
     @Override
     public Growth growth(Leaderboards state) {
-        return has(KNOWN_ONLY) || entries.stream().allMatch(one -> BoardHolders.isKnown(state, one.player))
+        return has(KNOWN_ONLY)
+                        || entries.stream().allMatch(one -> BoardHolders.isKnown(state, one.player, Optional.empty()))
                 ? Growth.NONE
                 : Growth.NEW_ITEM;
     }
@@ -124,14 +148,13 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
             return Outcome.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
-        if (found.isEmpty() && KeyRule.isForeign(state, tenant, leaderboard)) {
-            return Outcome.answered(SharedTable.STALE);
+        Optional<Answer> refusal = found.isEmpty() ? refusalToOpen(state, tenant, leaderboard) : Optional.empty();
+        if (refusal.isPresent()) {
+            return Outcome.answered(refusal.get());
         }
-        if (found.isEmpty() && state.lifecycle().wouldMixCopies(name(), false)) {
-            return Outcome.refused(LeaderboardRejection.PARTITIONING_DIFFERS);
-        }
-        if (found.isEmpty() && !state.hasRoomForSeason(false)) {
-            return Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
+        int wanted = found.isPresent() ? state.decimals(found.get()) : 0;
+        if (wanted != decimals) {
+            return decideWithDecimals(state, found, wanted);
         }
         Optional<ScoreChanges> changes = ScoreChanges.of(this, state, found);
         if (changes.isEmpty()) {
@@ -144,8 +167,35 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
                         changes.get().result(), season, this, changes.get().list()));
     }
 
+    private Outcome<Leaderboards> decideWithDecimals(Leaderboards state, Optional<Leaderboard> found, int wanted) {
+        List<Entry> scaled = new ArrayList<>();
+        for (Entry entry : entries) {
+            BigDecimal score = BigDecimal.valueOf(entry.score, decimals);
+            Optional<Long> units = Units.of(score, wanted);
+            if (units.isEmpty()) {
+                return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "", Units.misfit(score, wanted)));
+            }
+            scaled.add(new Entry(entry.player, units.get()));
+        }
+        return new PutScores(flags, tenant, leaderboard, scaled, wanted).decide(state, found);
+    }
+
+    /** The reason why a missing Redis key cannot get a leaderboard here. */
+    public static Optional<Answer> refusalToOpen(Leaderboards state, int tenant, String key) {
+        if (KeyRule.isForeign(state, tenant, key)) {
+            return Optional.of(SharedTable.STALE);
+        }
+        if (state.lifecycle().wouldMixCopies(BoardKeys.name(tenant, key), false)) {
+            return Optional.of(Answer.rejected(LeaderboardRejection.PARTITIONING_DIFFERS));
+        }
+        return state.hasRoomForSeason(false)
+                ? Optional.empty()
+                : Optional.of(Answer.rejected(LeaderboardRejection.LEADERBOARDS_EXHAUSTED));
+    }
+
     static PutScores read(Source source) {
         int flags = source.u8();
+        int decimals = (flags & HAS_DECIMALS) == 0 ? 0 : source.u8();
         int tenant = source.u32();
         String leaderboard = source.text();
         int count = source.u32();
@@ -154,6 +204,6 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
             long score = source.u64();
             entries.add(new Entry(Player.of(tenant, leaderboard, source.text()), score));
         }
-        return new PutScores(flags, tenant, leaderboard, entries);
+        return new PutScores(flags & ~HAS_DECIMALS, tenant, leaderboard, entries, decimals);
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Held;
@@ -26,12 +27,17 @@ public sealed interface RangeCommand extends LeaderboardCommand {
             implements RangeCommand, AddsRows {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return decide(state, moment, BoardOptions.NONE);
+        }
+
+        Outcome<Leaderboards> decide(Leaderboards state, Moment moment, BoardOptions options) {
             return creation.opening()
                     .decide(
                             state,
                             creation.isAscending(),
                             creation.zone(),
                             division.bounds(),
+                            options,
                             numbered -> new RangesOpened(
                                     numbered.spread(),
                                     Cron.end(

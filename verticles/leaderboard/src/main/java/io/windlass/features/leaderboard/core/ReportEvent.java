@@ -61,7 +61,7 @@ public record ReportEvent(CommandId id, ReportScore score)
                 found.isEmpty() ? Optional.empty() : state.decided(found.get(), score.player(), id.value());
         return decided.isPresent()
                 ? new Outcome.Recalled<>(decided.get().sequence())
-                : score.decide(state, found, Optional.of(id));
+                : score.decide(state, found, Optional.of(id), moment);
     }
 
     @Override

@@ -10,8 +10,10 @@ import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.score.ScoreReport;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
@@ -57,7 +59,7 @@ public record ReportScore(
 
     @Override
     public Growth growth(Leaderboards state) {
-        return BoardHolders.isKnown(state, player) ? Growth.NONE : Growth.NEW_ITEM;
+        return BoardHolders.isKnown(state, player, report.season()) ? Growth.NONE : Growth.NEW_ITEM;
     }
 
     @Override
@@ -67,11 +69,12 @@ public record ReportScore(
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        return decide(state, state.find(player.leaderboardName()), Optional.empty());
+        return decide(state, state.find(player.leaderboardName()), Optional.empty(), moment);
     }
 
     /** Decides the report. The caller has checked that the id {@code event}, if any, is unused. */
-    Outcome<Leaderboards> decide(Leaderboards state, Optional<Leaderboard> found, Optional<CommandId> event) {
+    Outcome<Leaderboards> decide(
+            Leaderboards state, Optional<Leaderboard> found, Optional<CommandId> event, Moment moment) {
         if (found.isEmpty()) {
             return Outcome.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
         }
@@ -85,27 +88,53 @@ public record ReportScore(
             return Outcome.answered(
                     new Unavailable(Unavailable.Reason.OVERLOADED, "the partition of a range is behind: retry later"));
         }
-        Optional<Score> before = state.score(found.get(), player);
-        Optional<Points> after =
-                report.after(found.get().rules().operator(), found.get().isAscending(), before.map(Score::points));
+        if (report.season().isEmpty()) {
+            return decideIn(state, found.get(), event);
+        }
+        Optional<Leaderboard> named = state.inSeason(found.get(), report.season());
+        if (named.isEmpty()) {
+            long end = found.get().endsAtNanos();
+            return end != Leaderboard.NEVER && end <= moment.timeNanos()
+                    ? Outcome.answered(
+                            new Unavailable(Unavailable.Reason.STARTING, "the next season is about to begin"))
+                    : Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND);
+        }
+        return named.get().season() == found.get().season()
+                        || state.past.takesLateScores(named.get().season(), moment)
+                ? decideIn(state, named.get(), event)
+                : Outcome.refused(LeaderboardRejection.SEASON_CLOSED);
+    }
+
+    private Outcome<Leaderboards> decideIn(Leaderboards state, Leaderboard board, Optional<CommandId> event) {
+        int decimals = state.decimals(board);
+        if (report.decimals() > decimals) {
+            return Outcome.answered(new Malformed(
+                    FieldType.INVALID_FIELD,
+                    report.field(),
+                    report.field() + " has too many decimals: the leaderboard was created with decimals " + decimals));
+        }
+        Optional<ScoreReport> scaled = decimals == 0 ? Optional.of(report) : report.withDecimals(decimals);
+        Optional<Score> before = state.score(board, player);
+        Optional<Points> after = scaled.isEmpty()
+                ? Optional.empty()
+                : scaled.get().after(board.rules().operator(), board.isAscending(), before.map(Score::points));
         if (after.isEmpty()) {
             return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
         }
         Scored scored = new Scored(
-                found.get().number(),
-                found.get().member(player),
+                board.number(),
+                board.member(player),
                 Optional.of(player.user()),
-                report,
+                scaled.get(),
                 before.map(Score::held).orElse(Held.NOTHING),
                 after.get(),
                 event);
-        boolean outdatesMetadata = found.get().rules().operator() == Operator.BEST
+        boolean outdatesMetadata = board.rules().operator() == Operator.BEST
                 && !scored.after().equals(scored.before().points())
                 && state.profiles().hasMetadata(scored.member());
         var logged = new Outcome.Logged<Leaderboards>(List.of(scored));
         return outdatesMetadata
-                ? logged.behind(new PlayerCommand.ProfileSet(
-                        new PlayerCommand.SetProfile(scored.leaderboard(), player, Profile.Change.NO_METADATA)))
+                ? logged.behind(PlayerCommand.texts(scored, player, Profile.Change.NO_METADATA))
                 : logged;
     }
 

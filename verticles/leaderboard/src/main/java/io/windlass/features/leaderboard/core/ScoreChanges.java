@@ -8,6 +8,7 @@ import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.ScoreChange;
 import io.windlass.features.leaderboard.score.ScoreReport;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.ArrayList;
@@ -72,7 +73,8 @@ final class ScoreChanges {
     /** Wraps {@code result} in the reply to {@code command}. */
     static Answer answer(PutScores command, long result) {
         String name = command.has(PutScores.ADDS) ? RespCommand.SCORE : "count";
-        return Answer.done(out -> out.number(name, result));
+        int decimals = command.has(PutScores.ADDS) ? command.decimals() : 0;
+        return Answer.done(out -> Units.write(out, name, result, decimals));
     }
 
     private boolean add(int number) {

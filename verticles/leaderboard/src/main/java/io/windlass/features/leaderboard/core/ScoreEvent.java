@@ -4,10 +4,11 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.score.Held;
+import io.windlass.kernel.rule.Event;
 import java.util.Optional;
 
 /** An event that changes scores and links to each affected player's previous score event. */
-public sealed interface ScoreEvent extends LeaderboardEvent permits Scored, ScoresPut {
+public interface ScoreEvent extends Event<Leaderboards> {
     /** The score of a player before this event. */
     Held before(Player player);
 

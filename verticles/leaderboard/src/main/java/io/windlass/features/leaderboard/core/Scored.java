@@ -17,6 +17,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
@@ -48,7 +49,7 @@ public record Scored(
         Held before,
         Points after,
         Optional<CommandId> event)
-        implements ScoreEvent {
+        implements LeaderboardEvent, ScoreEvent {
     static final int NUMBER = 0x0282;
     private static final int HAS_USER = 1;
     private static final int HAS_EVENT = 2;
@@ -75,12 +76,22 @@ public record Scored(
 
     @Override
     public void evolve(Leaderboards state, Moment moment) {
-        state.score(this, moment.sequence());
+        Leaderboard current = state.leaderboard(leaderboard);
+        if (current.isRedisOnly()) {
+            state.leaderboards.put(current.without(Leaderboard.REDIS_ONLY));
+        }
+        Leaderboard board = report.season().isEmpty()
+                ? current
+                : state.inSeason(current, report.season()).orElseThrow();
+        state.place(board, member, user, after, moment.sequence());
+        // Event ids are deduplicated across seasons, so remove the season from the key.
+        Id128 scope = Leaderboard.eventScope(Leaderboard.member(member, board.season()), leaderboard, board.flags());
+        event.ifPresent(id -> state.events.add(new DecidedId(scope, id.value(), moment.sequence(), 0)));
     }
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.done(new LeaderboardDocuments.Reported(userOf(state), after, moment));
+        return Answer.done(new LeaderboardDocuments.Reported(userOf(state), after, report.decimals(), moment));
     }
 
     @Override
@@ -105,7 +116,7 @@ public record Scored(
         FreedRows.BoardName board = committed.freed.board(leaderboard, moment);
         Player player = Player.of(board.tenant(), board.id(), name);
         int season = committed.freed.ordinal(Leaderboard.seasonOf(player, member), moment);
-        return List.of(LeaderboardDocuments.notice(player, season, Optional.of(after)));
+        return List.of(LeaderboardDocuments.notice(player, season, Optional.of(after), report.decimals()));
     }
 
     /** Only the member's row has the user, if the event has none. */

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 @Message(value = ScoresPut.NUMBER, format = 1)
 record ScoresPut(long result, @Width(4) long season, PutScores cause, List<ScoreChange> changes)
-        implements ScoreEvent, RecordEvent<Leaderboards> {
+        implements LeaderboardEvent, ScoreEvent, RecordEvent<Leaderboards> {
     static final int NUMBER = 0x0283;
 
     @Override
@@ -49,7 +49,14 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
 
     @Override
     public void evolve(Leaderboards state, Moment moment) {
-        state.put(this, moment);
+        Optional<Leaderboard> found = state.find(cause.name());
+        Leaderboard board =
+                found.isPresent() ? found.get() : state.openKey(cause.tenant(), cause.leaderboard(), moment);
+        for (int i = 0; i < changes.size(); i++) {
+            ScoreChange change = changes.get(i);
+            Player player = player(change);
+            state.place(board, board.member(player), Optional.of(player.user()), change.after(), moment.sequence());
+        }
     }
 
     @Override
@@ -89,7 +96,10 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         return changes.stream()
                 .map(change -> LeaderboardDocuments.notice(
-                        player(change), committed.freed.ordinal(season, moment), Optional.of(change.after())))
+                        player(change),
+                        committed.freed.ordinal(season, moment),
+                        Optional.of(change.after()),
+                        cause.decimals()))
                 .toList();
     }
 

@@ -6,6 +6,8 @@ import io.windlass.features.leaderboard.archive.ArchivedSeason.Stage;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.score.OutsideScan;
+import io.windlass.features.leaderboard.season.Grace;
+import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayDeque;
@@ -18,9 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** Finds the next bounded steps by which past seasons leave memory. Reads committed rows only. */
-record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) {
+record SeasonSteps(Leaderboards state, SeasonArchive archive, SortedRecords<Grace> graces, OutsideScan scan) {
     /** A season is read most just after its end. */
-    private static final long GRACE_NANOS = 60_000_000_000L;
+    private static final long DELAY_NANOS = 60_000_000_000L;
 
     private static final int PER_COMMAND = 1_000;
     private static final int PER_POLL = 16_000;
@@ -28,6 +30,7 @@ record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) 
 
     List<Command<Leaderboards>> due(Deadlines deadlines) {
         List<Command<Leaderboards>> due = beginnings(deadlines, tenant -> false);
+        graces.due(deadlines, SEASONS_PER_POLL).forEach(one -> due.add(new WinnersCommand.EndGrace(one.season())));
         int room = PER_POLL;
         for (ArchivedSeason season : archive.unfinished(SEASONS_PER_POLL)) {
             if (room <= 0) {
@@ -62,8 +65,9 @@ record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) 
             }
             List<Long> ripe = waiting.stream()
                     .limit(SEASONS_PER_POLL)
+                    .takeWhile(season -> !state.past.isInGrace(season) && !state.staged.unpublished.contains(season))
                     .takeWhile(season -> deadlines
-                            .delayedBy(isShort.test(board.tenant()) ? 0 : GRACE_NANOS)
+                            .delayedBy(isShort.test(board.tenant()) ? 0 : DELAY_NANOS)
                             .isDue(state.season(season).endedAtNanos()))
                     .toList();
             if (waiting.isEmpty()) {

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The set of spread leaderboards, which the edge uses to route requests.
@@ -39,6 +41,27 @@ public record SpreadNames(
         rule.ifPresent(newer -> older.remove(KeyRule.NAME));
         byWholeIds.forEach(older::remove);
         names = Set.copyOf(older);
+    }
+
+    /** The table of a partition. */
+    public static SpreadNames of(Leaderboards state) {
+        return new SpreadNames(
+                state.lifecycle().spreadCount() + FIRST,
+                Set.copyOf(select(state, row -> true)),
+                Set.copyOf(select(state, Leaderboard::isAscending)),
+                select(state, Leaderboard::isRanged),
+                KeyRule.of(state).filter(KeyRule::isNew),
+                select(state, Leaderboard::hashesWholeIds));
+    }
+
+    private static List<Id128> select(Leaderboards state, Predicate<Leaderboard> isWanted) {
+        return state.lifecycle()
+                .spread
+                .openings()
+                .map(opening -> state.leaderboard(opening.leaderboard()))
+                .filter(row -> !row.isDeleted() && isWanted.test(row))
+                .map(row -> BoardKeys.name(row.tenant(), state.idOf(row)))
+                .toList();
     }
 
     /** Whether the lowest score wins on the request's spread leaderboard. */

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
@@ -26,6 +27,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -155,12 +157,18 @@ public final class Winners {
         }
         for (Tally tally : byOpening.between(1, Long.MAX_VALUE, AT_ONCE)) {
             if (deadlines
-                    .delayedBy(PATIENCE_NANOS)
+                    .delayedBy(patience(tally))
                     .isDue(state.season(tally.season).endedAtNanos())) {
                 due.add(new WinnersCommand.ReleaseTally(tally.id, tally.hop));
             }
         }
         return due;
+    }
+
+    /** A tally begins after its grace, which may have been longer than the present one. */
+    private long patience(Tally tally) {
+        int grace = state.options.contains(tally.leaderboard) ? BoardOptions.GRACE_SECONDS_MAX : 0;
+        return PATIENCE_NANOS + Duration.ofSeconds(grace).toNanos();
     }
 
     /** The hops of the tallies of spread leaderboards. Any partition may ask for the first. */
@@ -201,6 +209,7 @@ public final class Winners {
     private Announcement announcement(Unsent one) {
         Leaderboard row = state.leaderboard(one.leaderboard);
         String id = state.idOf(row);
+        int decimals = state.decimals(row);
         Season season = state.season(one.correction.map(Correction::season).orElse(one.season));
         Document ended = BoardAnswers.Ended.of(id, season);
         String name = Long.toHexString(BoardKeys.name(row.tenant(), id).high());
@@ -212,15 +221,17 @@ public final class Winners {
                 out -> {
                     ended.write(out);
                     if (one.correction.isEmpty()) {
-                        one.podium.show(out);
+                        one.podium.show(out, decimals);
                     }
                 });
     }
 
-    /** The outcome of a change to a season, with {@code note} if that has ended. */
+    /** The outcome of a change to a season, with {@code note} if its ranks were final. */
     public Outcome<Leaderboards> correcting(long season, Event<Leaderboards> change, Event<Leaderboards> note) {
         var logged = new Outcome.Logged<>(List.of(change));
-        return state.season(season).endedAtNanos() == 0 ? logged : logged.preferablyWith(note);
+        return state.season(season).endedAtNanos() == 0 || state.past.isInGrace(season)
+                ? logged
+                : logged.preferablyWith(note);
     }
 
     /** Queues the webhook of a correction. Called by events only. */
@@ -259,7 +270,7 @@ public final class Winners {
                 return;
             }
         }
-        Entry entry = new Entry(0, state.userOf(score), new Points(points, 0), Profile.NONE);
+        Entry entry = new Entry(0, state.userOf(score), new Points(points, 0), Profile.NONE, 0);
         scanned = scanned.and(Podium.of(0, List.of(entry)), row.isAscending());
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;
@@ -43,7 +44,13 @@ sealed interface WinnersCommand extends LeaderboardCommand {
         }
 
         boolean isEarly(Leaderboards state) {
-            return id.opening() != 0 && state.lifecycle().awaits(id.opening(), id.season() + 1);
+            return id.opening() != 0
+                    && (state.lifecycle().awaits(id.opening(), id.season() + 1)
+                            || state.lifecycle()
+                                    .spread(id.opening())
+                                    .flatMap(row -> state.inSeason(row, id.season()))
+                                    .filter(row -> state.past.isInGrace(row.season()))
+                                    .isPresent());
         }
 
         boolean completes(Winners.Tally tally) {
@@ -118,6 +125,30 @@ sealed interface WinnersCommand extends LeaderboardCommand {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.winners().outbox.attempted(cause.season, cause.isDone, moment.timeNanos());
+        }
+    }
+
+    /** Makes the ranks of the season with this number final, and begins its tally. */
+    @Message(value = 0x025D, format = 5)
+    record EndGrace(long season) implements WinnersCommand {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return loggedIf(
+                    state.past.isInGrace(season) && !state.past.takesLateScores(season, moment), new GraceEnded(this));
+        }
+    }
+
+    @Message(value = 0x02DD, format = 5)
+    record GraceEnded(EndGrace cause) implements WinnersEvent {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Leaderboard row =
+                    state.leaderboard(state.past.graces.get(cause.season).leaderboard());
+            state.past.graces.remove(cause.season);
+            if (!row.isDeleted()) {
+                state.lifecycle().amend(row.number(), cause.season, moment.sequence());
+                state.winners().begin(row.in(cause.season, Leaderboard.NEVER));
+            }
         }
     }
 }

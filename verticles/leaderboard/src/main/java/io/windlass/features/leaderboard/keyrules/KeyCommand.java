@@ -92,6 +92,8 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
     /** The due commands of leaderboards, and those that end expired keys and locks, and free fields. */
     static List<Command<Leaderboards>> due(Leaderboards state, Deadlines deadlines, int tombstonesKept) {
         List<Command<Leaderboards>> due = new ArrayList<>(state.lifecycle().due(deadlines, tombstonesKept));
+        due.addAll(StagingCommand.due(state, deadlines));
+        due.addAll(PublishScores.due(state));
         Keyspace committed = state.keys();
         for (KeyRow row : committed.expired(deadlines, DeleteKey.DUE_MAX)) {
             due.add(new DeleteKey(row.tenant(), row.id(), true));

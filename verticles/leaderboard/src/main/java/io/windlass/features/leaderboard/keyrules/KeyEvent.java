@@ -22,7 +22,12 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     /** The types of the events of leaderboards, and of these. */
     static List<MessageType<Event<Leaderboards>>> allTypes() {
         return MessageTypes.of(
-                LeaderboardEvent.class, ScoresRevoked.class, RevokeScores.LateRevocationNoted.class, KeyEvent.class);
+                LeaderboardEvent.class,
+                ScoresRevoked.class,
+                RevokeScores.LateRevocationNoted.class,
+                KeyEvent.class,
+                StagingCommand.StagingEvent.class,
+                PublishScores.ScoresPublished.class);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.staging.StagedSets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -28,7 +29,13 @@ import java.util.function.Consumer;
  * @param isUnowned see {@link Members#isOwned}
  * @param members those of a sorted set, the highest score first, if they were asked for
  */
-record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, List<ReplaceMembers.Member> members) {
+record KeyState(
+        String type,
+        long expiresAtMillis,
+        int size,
+        boolean isUnowned,
+        List<ReplaceMembers.Member> members,
+        @Since(5) int decimals) {
     static final String NONE = "none";
     static final String ZSET = "zset";
     static final String HASH = "hash";
@@ -41,9 +48,7 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
     /** The memory of a member with a usual name while a plan works on it. */
     private static final int MEMBER_BYTES = 400;
 
-    private static final Answer MORE_THAN_SCORES =
-            RedisArguments.refusal("members have names, metadata or sub-scores, which RENAME cannot move:"
-                    + " ZUNIONSTORE copies the scores alone");
+    private static final Answer MORE_THAN_SCORES = RedisArguments.refusal(StagedSets.MORE_THAN_SCORES);
 
     static String typeOf(Leaderboards state, Id128 name, Moment now) {
         if (state.keys().hash(name, now).isPresent()) {
@@ -109,7 +114,8 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
                             expiry,
                             members.size(),
                             !members.isOwned(),
-                            wanted(members, entries)));
+                            wanted(members, entries),
+                            members.decimals()));
         }
 
         private List<ReplaceMembers.Member> wanted(Members members, List<LeaderboardView.Entry> entries) {

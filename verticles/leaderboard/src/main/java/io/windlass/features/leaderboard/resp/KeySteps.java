@@ -1,5 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.base.wire.Decimals;
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardCommand;
@@ -7,8 +9,11 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
+import io.windlass.features.leaderboard.keyrules.StagingCommand;
 import io.windlass.features.leaderboard.season.Cron;
+import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.protocol.RespBatch;
@@ -26,6 +31,10 @@ record KeySteps(int tenant, String key) {
     /** A larger sorted set is deleted and opened again, since that takes no time. */
     private static final int EMPTIED_MAX = 10_000;
 
+    Id128 name() {
+        return BoardKeys.name(tenant, key);
+    }
+
     /** Reads the key without its members. */
     Step<Leaderboards, KeyState> read() {
         return read(KeyState.NO_MEMBERS);
@@ -42,8 +51,7 @@ record KeySteps(int tenant, String key) {
     }
 
     private Step<Leaderboards, KeyState> read(int limit, Optional<List<String>> among, boolean isMove) {
-        return Plan.read(
-                KeyRoutes.of(tenant, key), new KeyState.ReadKey(BoardKeys.name(tenant, key), limit, among, isMove));
+        return Plan.read(KeyRoutes.of(tenant, key), new KeyState.ReadKey(name(), limit, among, isMove));
     }
 
     /** Reads the key with those of {@code names} that it has, however large it is. */
@@ -76,6 +84,15 @@ record KeySteps(int tenant, String key) {
                 : Plan.done(answer);
     }
 
+    /** Replaces the members by a staged set without sources. */
+    Step<Leaderboards, Answer> installEmpty(int decimals) {
+        Formula none =
+                new Formula(tenant, key, false, decimals, Formula.Operation.UNION, Formula.Aggregate.SUM, List.of());
+        return submit(new StagingCommand.StageSet(none))
+                .then(set -> submit(
+                        new StagingCommand.InstallSet(tenant, key, AnswerNumbers.of(set, StagingCommand.STAGED))));
+    }
+
     Step<Leaderboards, WatchedKey> watch() {
         return Plan.read(KeyRoutes.of(tenant, key), new ReadVersion(tenant, key));
     }
@@ -88,11 +105,13 @@ record KeySteps(int tenant, String key) {
     }
 
     /** The lines that add members to this key. */
-    List<Line> adding(List<ReplaceMembers.Member> members) {
+    List<Line> adding(List<ReplaceMembers.Member> members, int decimals) {
         return members.isEmpty()
                 ? List.of()
                 : List.of(line(
-                        "ZADD", members.stream().flatMap(one -> Stream.of(Long.toString(one.score()), one.name()))));
+                        "ZADD",
+                        members.stream()
+                                .flatMap(one -> Stream.of(Decimals.shortest(one.score(), decimals), one.name()))));
     }
 
     /** A command on this key. */

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldTypes;
@@ -95,17 +96,25 @@ final class RedisArguments {
         return new Malformed(INVALID_ARGUMENT, "", detail);
     }
 
-    /** Reads a score or increment as a 64-bit integer. */
-    long score() {
-        String word = word("score");
-        Optional<Long> whole = RedisNumbers.whole(word);
-        if (whole.isEmpty()) {
-            refuse(
-                    RedisNumbers.isNumber(word)
-                            ? "score " + word + " is not a 64-bit integer"
-                            : "value is not a valid float");
+    /** The most decimals among the remaining scores, each of which precedes its member. */
+    int decimals() {
+        int most = 0;
+        for (int i = next; i < words.size(); i += 2) {
+            most = Math.max(most, RedisNumbers.decimalsOf(words.get(i)));
         }
-        return whole.orElse(0L);
+        return most;
+    }
+
+    /** Reads the units of a score or increment. */
+    long score(int decimals) {
+        String word = word("score");
+        Optional<Long> units = decimals == 0
+                ? RedisNumbers.whole(word)
+                : RedisNumbers.decimal(word).flatMap(number -> Units.of(number, decimals));
+        if (units.isEmpty()) {
+            refuse(RedisNumbers.isNumber(word) ? Units.misfit(word, decimals) : "value is not a valid float");
+        }
+        return units.orElse(0L);
     }
 
     /** Reads an index or count as a 64-bit integer. */

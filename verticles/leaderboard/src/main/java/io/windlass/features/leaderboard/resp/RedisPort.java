@@ -1,9 +1,11 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.kernel.endpoint.Plan;
@@ -55,7 +57,8 @@ public interface RedisPort
         String key = arguments.isEmpty() ? "" : arguments.get(0);
         KeyHomes homes = new KeyHomes(edge);
         Optional<KeyRule> known = homes.known(key);
-        if (known.isEmpty()) {
+        // A leader of format 4 cannot read decimals, but refuses them in a batch.
+        if (known.isEmpty() || (hasDecimals(good.value()) && !edge.writes(BoardOptions.FORMAT))) {
             return Read.good(new Verb.Planned<>(partitions -> homes.read(key)
                     .then(rule -> CommandParts.steps(KeyRoutes.under(rule, tenant, good.value()), partitions))));
         }
@@ -90,12 +93,11 @@ public interface RedisPort
         KeyHomes homes = new KeyHomes(edge);
         boolean isRead = batch.lines().stream().allMatch(CommandParts::isRead);
         return partitions -> (isRead ? homes.read(tagged) : homes.fix(tagged, partitions)).then(rule -> {
-            boolean mayLock = rule != KeyRule.SPREAD && edge.writes(KeyCommand.LockKeys.FORMAT);
             BatchPlan plan = new BatchPlan(
                     batch,
                     isTransaction,
                     rule,
-                    mayLock,
+                    edge.writes(KeyCommand.LockKeys.FORMAT),
                     new KeyLease(batch.tenant(), 0, 0),
                     rule.used(partitions),
                     served);
@@ -118,5 +120,11 @@ public interface RedisPort
                     new BatchPlan(lock.work().orElseThrow(), true, rule, true, lease, partitions, new TreeMap<>());
             return KeyRoutes.under(rule, lock.tenant(), plan.resume());
         };
+    }
+
+    private static boolean hasDecimals(Verb.Demand<Leaderboards> demand) {
+        return demand instanceof Verb.Intent<Leaderboards> intent
+                && intent.command() instanceof PutScores put
+                && put.decimals() > 0;
     }
 }

@@ -2,21 +2,26 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.protocol.RespBatch.Line;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Serves {@code RENAME} and {@code RENAMENX}. Within a partition, a hash changes its name. The rows of members depend
  * on the name, so a sorted set is always copied.
  */
-record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Leaderboards> {
+record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Leaderboards>, SetCopy.Copying {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
@@ -47,7 +52,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         }
         return KeyState.reserve(source.size(), KeyState.MEMBERS_MAX)
                 .then(from::readToMove)
-                .then(all -> move(all, to.adding(all.members())));
+                .then(all -> move(all, to.adding(all.members(), all.decimals())));
     }
 
     /** The lines that write a reply of {@code HGETALL} to the target. */
@@ -75,9 +80,37 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         if (source.expires()) {
             lines.add(to.line("PEXPIREAT", Stream.of(Long.toString(source.expiresAtMillis()))));
         }
-        return to.replace(lines, List.of())
-                .then(() -> from.replace(List.of(), List.of()))
-                .then(this::done);
+        return to.replace(lines, List.of()).then(this::deleteSource);
+    }
+
+    @Override
+    public Optional<SetCopy> staged(Leaderboards draft, Moment now) {
+        boolean moves = !from.equals(to)
+                && KeyState.typeOf(draft, from.name(), now).equals(KeyState.ZSET)
+                && (!isNewOnly || KeyState.typeOf(draft, to.name(), now).equals(KeyState.NONE));
+        return moves
+                ? SetCopy.of(
+                        draft,
+                        now,
+                        to,
+                        List.of(from),
+                        List.of(BigDecimal.ONE),
+                        Formula.Operation.MOVE,
+                        Formula.Aggregate.SUM)
+                : Optional.empty();
+    }
+
+    @Override
+    public Step<Leaderboards, Answer> finish() {
+        return from.read()
+                .then(source -> source.expires()
+                        ? to.submit(new SetExpiry(to.tenant(), to.key(), source.expiresAtMillis(), false, 0))
+                        : Plan.done(Plan.OK))
+                .then(this::deleteSource);
+    }
+
+    private Step<Leaderboards, Answer> deleteSource() {
+        return from.replace(List.of(), List.of()).then(this::done);
     }
 
     private Step<Leaderboards, Answer> done() {

@@ -43,6 +43,14 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
     private static final int WORD_BYTES = 16;
     private static final String AUDITED = "audited";
 
+    static boolean isDeletion(RespBatch.Line line) {
+        return line.name().equals("DEL") || line.name().equals("UNLINK");
+    }
+
+    static boolean isCopy(RespBatch.Line line) {
+        return MOVING.contains(line.name()) || line.name().endsWith("STORE");
+    }
+
     @Override
     public boolean isContinuation() {
         return KeyLease.markOf(batch).isPresent();
@@ -110,7 +118,7 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         try {
-            return new BatchDraft(batch, state.drafts().begin(), moment).decide();
+            return new BatchDraft(batch, state, moment).decide();
         } catch (Rehearsal.ExhaustedException tooMuch) {
             return Outcome.answered(TOO_LARGE);
         }

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.kernel.record.Since;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
@@ -11,8 +12,13 @@ import java.util.Optional;
  *
  * @param asLeast as a lower bound, includes the scores above this threshold
  * @param asMost as an upper bound, excludes the scores above this threshold
+ * @param number the bound as the client wrote it, for a leaderboard with decimals; empty if it is infinite
  */
-record ScoreBound(Optional<Long> asLeast, Optional<Long> asMost) {
+record ScoreBound(
+        Optional<Long> asLeast,
+        Optional<Long> asMost,
+        @Since(5) Optional<BigDecimal> number,
+        @Since(5) boolean isLeftOut) {
     private static final BigDecimal MIN = BigDecimal.valueOf(Long.MIN_VALUE);
     private static final BigDecimal MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
@@ -21,6 +27,10 @@ record ScoreBound(Optional<Long> asLeast, Optional<Long> asMost) {
 
     /** Above all scores. */
     static final ScoreBound HIGHEST = between(Long.MAX_VALUE);
+
+    private ScoreBound(Optional<Long> asLeast, Optional<Long> asMost) {
+        this(asLeast, asMost, Optional.empty(), false);
+    }
 
     /** An integer bound, exclusive if {@code isLeftOut}. */
     static ScoreBound of(long score, boolean isLeftOut) {
@@ -44,7 +54,8 @@ record ScoreBound(Optional<Long> asLeast, Optional<Long> asMost) {
                 ? Math.min(0, number.signum())
                 : number.setScale(0, RoundingMode.FLOOR).longValueExact();
         boolean isWhole = !isTiny && number.compareTo(BigDecimal.valueOf(floor)) == 0;
-        return isWhole ? of(floor, isLeftOut) : between(floor);
+        ScoreBound whole = isWhole ? of(floor, isLeftOut) : between(floor);
+        return new ScoreBound(whole.asLeast, whole.asMost, Optional.of(number), isLeftOut);
     }
 
     /** A bound strictly between {@code score} and {@code score + 1}. */
@@ -54,11 +65,17 @@ record ScoreBound(Optional<Long> asLeast, Optional<Long> asMost) {
 
     /** Counts the members that satisfy this bound as a lower bound. */
     int from(Members members) {
-        return asLeast.map(members::above).orElseGet(members::size);
+        return inUnitsOf(members).asLeast.map(members::above).orElseGet(members::size);
     }
 
     /** Counts the members that exceed this bound as an upper bound. */
     int above(Members members) {
-        return asMost.map(members::above).orElseGet(members::size);
+        return inUnitsOf(members).asMost.map(members::above).orElseGet(members::size);
+    }
+
+    private ScoreBound inUnitsOf(Members members) {
+        return number.filter(one -> members.decimals() > 0 && one.signum() != 0)
+                .map(one -> of(one.scaleByPowerOfTen(members.decimals()), isLeftOut))
+                .orElse(this);
     }
 }

@@ -5,12 +5,15 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.score.Units;
+import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import io.windlass.kernel.protocol.RespCommand;
+import io.windlass.kernel.rule.Moment;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,21 +22,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 
 /**
  * Serves {@code ZUNIONSTORE} and {@code ZINTERSTORE}: reads each source from its partition,
  * combines the scores exactly, and replaces the destination. Used by one request, on one thread at
  * a time.
  */
-final class SetCombination implements Plan<Leaderboards> {
+final class SetCombination implements Plan<Leaderboards>, SetCopy.Copying {
     static final List<RespCommand<Leaderboards>> ALL =
             List.of(command("ZUNIONSTORE", false), command("ZINTERSTORE", true));
 
     private static final int SOURCES_MAX = 1_000;
 
     /** The members that it reads if all keys share a partition, and so no message carries them. */
-    private static final int LOCAL_MEMBERS_MAX = 300_000;
+    static final int LOCAL_MEMBERS_MAX = 300_000;
 
     private final KeySteps destination;
     private final boolean isIntersection;
@@ -41,7 +43,7 @@ final class SetCombination implements Plan<Leaderboards> {
     private final List<BigDecimal> weights = new ArrayList<>();
     private final Map<String, Total> totals = new LinkedHashMap<>();
     private final List<WatchedKey> watches = new ArrayList<>();
-    private BinaryOperator<BigDecimal> aggregate = BigDecimal::add;
+    private Formula.Aggregate aggregate = Formula.Aggregate.SUM;
     private int left;
 
     /** The score of a member so far, and the number of sources that have it. */
@@ -91,11 +93,11 @@ final class SetCombination implements Plan<Leaderboards> {
             } else if (!words.take("AGGREGATE")) {
                 return;
             } else if (words.take("SUM")) {
-                aggregate = BigDecimal::add;
+                aggregate = Formula.Aggregate.SUM;
             } else if (words.take("MIN")) {
-                aggregate = BigDecimal::min;
+                aggregate = Formula.Aggregate.MIN;
             } else if (words.take("MAX")) {
-                aggregate = BigDecimal::max;
+                aggregate = Formula.Aggregate.MAX;
             } else {
                 words.refuse(RedisArguments.SYNTAX_ERROR);
             }
@@ -113,6 +115,17 @@ final class SetCombination implements Plan<Leaderboards> {
                 .then(this::reserve)
                 .then(() -> read(0))
                 .recover(why -> Plan.refuse(why.isStale() ? RangeRemoval.CONTENDED : why));
+    }
+
+    @Override
+    public Optional<SetCopy> staged(Leaderboards draft, Moment now) {
+        Formula.Operation operation = isIntersection ? Formula.Operation.INTERSECTION : Formula.Operation.UNION;
+        return SetCopy.of(draft, now, destination, sources, weights, operation, aggregate);
+    }
+
+    @Override
+    public Step<Leaderboards, Answer> finish() {
+        return destination.read().map(found -> KeyCommand.number(found.size()));
     }
 
     private static Step<Leaderboards, Integer> measure(KeySteps source) {
@@ -134,7 +147,7 @@ final class SetCombination implements Plan<Leaderboards> {
 
     private Step<Leaderboards, Answer> read(int index) {
         if (index == sources.size()) {
-            return store();
+            return destination.read().then(found -> store(found.isUnowned() ? 0 : found.decimals()));
         }
         KeySteps source = sources.get(index);
         return (isIntersection && index > 0 ? source.readAmong(List.copyOf(totals.keySet())) : source.read(left))
@@ -147,25 +160,28 @@ final class SetCombination implements Plan<Leaderboards> {
         for (ReplaceMembers.Member member : source.members()) {
             totals.merge(
                     member.name(),
-                    new Total(BigDecimal.valueOf(member.score()).multiply(weights.get(index)), 1),
+                    new Total(
+                            BigDecimal.valueOf(member.score(), source.decimals())
+                                    .multiply(weights.get(index)),
+                            1),
                     (old, one) -> new Total(aggregate.apply(old.score, one.score), old.sources + 1));
         }
         return read(index + 1);
     }
 
-    private Step<Leaderboards, Answer> store() {
+    private Step<Leaderboards, Answer> store(int decimals) {
         totals.values().removeIf(total -> isIntersection && total.sources < sources.size());
         List<ReplaceMembers.Member> members = new ArrayList<>();
         for (Map.Entry<String, Total> total : totals.entrySet()) {
             BigDecimal score = total.getValue().score;
-            Optional<Long> whole = RedisNumbers.whole(score);
+            Optional<Long> whole = Units.of(score, decimals);
             if (whole.isEmpty()) {
-                return Plan.done(RedisArguments.refusal("score " + score.toPlainString() + " is not a 64-bit integer"));
+                return Plan.done(RedisArguments.refusal(Units.misfit(score, decimals)));
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }
         return destination
-                .replace(destination.adding(members), watches)
+                .replace(destination.adding(members, decimals), watches)
                 .map(success -> KeyCommand.number(members.size()));
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * The Redis sorted-set commands that change leaderboards; {@link SortedSetQuestions} read them.
  *
- * <p>Scores are integers. On a tie, the member that reached the score first ranks higher, whereas
+ * <p>Scores are exact. On a tie, the member that reached the score first ranks higher, whereas
  * Redis orders by member name.
  */
 public final class SortedSetCommands {
@@ -82,16 +82,17 @@ public final class SortedSetCommands {
         if (words.left() % 2 != 0) {
             words.refuse(RedisArguments.SYNTAX_ERROR);
         }
+        int decimals = words.decimals();
         List<Entry> entries = new ArrayList<>();
         do {
-            long score = words.score();
+            long score = words.score(decimals);
             String member = words.id(LeaderboardFields.MEMBER);
             entries.add(new Entry(Player.of(tenant, key, member), score));
         } while (words.hasMore());
         if ((flags & PutScores.ADDS) != 0 && entries.size() > 1) {
             words.refuse("INCR option supports a single increment-element pair");
         }
-        return words.end(() -> intent(new PutScores(flags, tenant, key, entries)));
+        return words.end(() -> intent(new PutScores(flags, tenant, key, entries, decimals)));
     }
 
     private static List<List<String>> partsOfAdd(List<String> arguments) {
@@ -130,11 +131,12 @@ public final class SortedSetCommands {
     private static Read<Verb.Demand<Leaderboards>> increase(int tenant, List<String> arguments) {
         RedisArguments words = new RedisArguments(arguments);
         String key = words.id(LeaderboardFields.KEY);
-        long increment = words.score();
+        int decimals = words.decimals();
+        long increment = words.score(decimals);
         String member = words.id(LeaderboardFields.MEMBER);
         return words.end(() -> {
             Entry entry = new Entry(Player.of(tenant, key, member), increment);
-            return intent(new PutScores(PutScores.ADDS, tenant, key, List.of(entry)));
+            return intent(new PutScores(PutScores.ADDS, tenant, key, List.of(entry), decimals));
         });
     }
 

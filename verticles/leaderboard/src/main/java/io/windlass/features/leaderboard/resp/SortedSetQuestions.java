@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.base.wire.Decimals;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
@@ -8,6 +9,7 @@ import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.protocol.RespCommand;
@@ -105,7 +107,7 @@ final class SortedSetQuestions {
                     entries.stream()
                             .filter(one -> options.match().matchesName(one.user()))
                             .flatMap(one -> Stream.of(
-                                    one.user(), Long.toString(one.points().first())))
+                                    one.user(), Decimals.shortest(one.points().first(), one.decimals())))
                             .toList());
         };
     }
@@ -129,8 +131,9 @@ final class SortedSetQuestions {
     }
 
     private static Document score(Members members, Id128 member) {
+        int decimals = members.decimals();
         return members.score(member)
-                .<Document>map(score -> out -> out.number(RespCommand.SCORE, score))
+                .<Document>map(score -> out -> Units.write(out, RespCommand.SCORE, score, decimals))
                 .orElse(out -> out.absent(RespCommand.SCORE));
     }
 

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
@@ -140,7 +141,7 @@ record SortedSetRange(
         return out -> {
             out.text("member", entry.user());
             if (hasScore) {
-                out.number(RespCommand.SCORE, entry.points().first());
+                Units.write(out, RespCommand.SCORE, entry.points().first(), entry.decimals());
             }
         };
     }

@@ -50,7 +50,7 @@ public record RevokeScores(Player player, @Width(4) long season, long from, Stri
         }
         return now.get().since() < from
                 ? Outcome.answered(
-                        ScoresRevoked.nothing(player.user(), now.get().points()))
+                        ScoresRevoked.nothing(player.user(), now.get().points(), state.decimals(board)))
                 : state.past.restoring(
                         board,
                         player,

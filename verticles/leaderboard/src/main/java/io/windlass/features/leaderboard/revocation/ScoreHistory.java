@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.revocation;
 
+import io.windlass.base.wire.Timestamps;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
@@ -9,6 +10,8 @@ import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.ScoreEvent;
 import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
@@ -16,8 +19,6 @@ import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
-import io.windlass.kernel.record.Property;
-import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,11 +86,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
                     (state, event, moment) -> {
                         long ordinal = state.freed.ordinal(row.season(), moment);
                         if (passed >= cursor.offset()) {
-                            entries.add(new Report(
-                                    held.points().first(),
-                                    held.points().second(),
-                                    moment.position(),
-                                    moment.timeNanos()));
+                            entries.add(report(held.points(), state.decimals(row), moment));
                         }
                         Held before = ((ScoreEvent) event).before(player);
                         if (entries.size() < limit || before.isNothing()) {
@@ -107,15 +104,14 @@ public final class ScoreHistory implements Question<Leaderboards> {
     }
 
     /** A report in the history of a score. */
-    public record Report(
-            @Property(example = "990", min = Long.MIN_VALUE) long score,
-            @Property(example = "0", min = Long.MIN_VALUE) long subscore,
-
-            @Property(example = "1:18", pattern = "^[0-9]+:[0-9]+$")
-            String position,
-
-            @Property(example = BoardAnswers.TIME) long reportedAtNanos)
-            implements RecordDocument {}
+    private static Document report(Points points, int decimals, Moment moment) {
+        return out -> {
+            Units.write(out, "score", points.first(), decimals);
+            out.number("subscore", points.second());
+            out.text("position", moment.position());
+            out.text("reported_at", Timestamps.format(moment.timeNanos()));
+        };
+    }
 
     /** The command that restores the score; null until the query has succeeded. */
     public RevokeScores command() {

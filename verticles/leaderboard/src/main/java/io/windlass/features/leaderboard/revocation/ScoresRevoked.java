@@ -1,15 +1,15 @@
 package io.windlass.features.leaderboard.revocation;
 
-import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.record.Property;
-import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.record.Width;
 import io.windlass.kernel.rule.Moment;
@@ -33,14 +33,15 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
     }
 
     /** The answer when there is nothing to revoke. */
-    static Answer nothing(String user, Points points) {
-        return Answer.done(out -> LeaderboardDocuments.points(out, user, points));
+    static Answer nothing(String user, Points points, int decimals) {
+        return Answer.done(out -> LeaderboardDocuments.points(out, user, points, decimals));
     }
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
+        int decimals = BoardOptions.of(state.options, leaderboard).decimals();
         return Answer.done(out -> {
-            LeaderboardDocuments.held(out, cause.player().user(), cause.then());
+            LeaderboardDocuments.held(out, cause.player().user(), cause.then(), decimals);
             out.text("position", moment.position());
         });
     }
@@ -54,43 +55,29 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
     public List<Notice> notices(Leaderboards committed, Moment moment) {
 
         return List.of(LeaderboardDocuments.notice(
-                cause.player(), committed.freed.ordinal(cause.season(), moment), restored()));
+                cause.player(),
+                committed.freed.ordinal(cause.season(), moment),
+                restored(),
+                committed.freed.board(leaderboard, moment).decimals()));
     }
 
     /** This event as an entry in the list of revocations. */
     public Document document(Leaderboards state, Moment moment) {
-        return new Revocation(
-                cause.player().user(),
-                restored().map(Points::first),
-                restored().map(Points::second),
-                lost.first(),
-                state.freed.ordinal(cause.season(), moment),
-                state.forks.ancestry(moment.partition()).partitionAt(cause.from()) + ":" + cause.from(),
-                cause.reason(),
-                moment.position(),
-                moment.timeNanos());
+        int decimals = BoardOptions.of(state.options, leaderboard).decimals();
+        int season = state.freed.ordinal(cause.season(), moment);
+        String from = state.forks.ancestry(moment.partition()).partitionAt(cause.from()) + ":" + cause.from();
+        return out -> {
+            LeaderboardDocuments.held(out, cause.player().user(), cause.then(), decimals);
+            Units.write(out, "lost_score", lost.first(), decimals);
+            out.number("season", season);
+            out.text("from", from);
+            out.text("reason", cause.reason());
+            out.text("position", moment.position());
+            out.text("revoked_at", Timestamps.format(moment.timeNanos()));
+        };
     }
 
     private Optional<Points> restored() {
         return Optional.of(cause.then()).filter(held -> !held.isNothing()).map(Held::points);
     }
-
-    /** An entry in the list of revocations. */
-    public record Revocation(
-            @Property(example = "u1") String user,
-            @Property(example = "990", min = Long.MIN_VALUE) Optional<Long> score,
-            @Property(example = "0", min = Long.MIN_VALUE) Optional<Long> subscore,
-            @Property(example = "990", min = Long.MIN_VALUE) long lostScore,
-            @Property(example = "1", min = 1) long season,
-
-            @Property(example = "1:18", pattern = "^[0-9]+:[0-9]+$")
-            String from,
-
-            @Property(example = "aimbot", max = 500) String reason,
-
-            @Property(example = "1:18", pattern = "^[0-9]+:[0-9]+$")
-            String position,
-
-            @Property(example = BoardAnswers.TIME) long revokedAtNanos)
-            implements RecordDocument {}
 }

@@ -1,9 +1,9 @@
 package io.windlass.features.leaderboard.season;
 
 import io.windlass.kernel.table.RowFollower;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** Indexes closed seasons by the sequence of their last change. Used on the partition's loop. */
 public final class ClosedSeasons implements RowFollower {
@@ -22,9 +22,11 @@ public final class ClosedSeasons implements RowFollower {
         byChange.put(season.changedAt(), season);
     }
 
-    /** Returns the first season whose last change is later than {@code sequence}. */
-    public Optional<ClosedSeason> changedAfter(long sequence) {
-        return Optional.ofNullable(byChange.higherEntry(sequence)).map(Map.Entry::getValue);
+    /** Returns the first final season whose last change is later than {@code sequence}. */
+    public Optional<ClosedSeason> changedAfter(long sequence, LongPredicate isFinal) {
+        return byChange.tailMap(sequence, false).values().stream()
+                .filter(one -> isFinal.test(one.season()))
+                .findFirst();
     }
 
     @Override

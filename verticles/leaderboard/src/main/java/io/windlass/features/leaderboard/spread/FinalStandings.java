@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.spread;
 
+import io.windlass.base.wire.Decimals;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -76,7 +77,8 @@ public final class FinalStandings implements FinalFile {
         StringBuilder lines = new StringBuilder();
         for (Entry entry : state.standings(leaderboard).read(leaderboard, place, LINES)) {
             lines.append(entry.rank()).append('\t').append(entry.user()).append('\t');
-            lines.append(entry.points().first()).append('\t');
+            lines.append(Decimals.shortest(entry.points().first(), entry.decimals()))
+                    .append('\t');
             lines.append(entry.points().second()).append('\n');
             place++;
         }

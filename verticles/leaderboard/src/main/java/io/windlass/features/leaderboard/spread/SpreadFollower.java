@@ -6,7 +6,6 @@ import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.RankChange;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.kernel.answer.Answer;

@@ -1,10 +1,12 @@
 package io.windlass.features.leaderboard.spread;
 
+import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.OptionsCommand;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.RangeCommand;
 import io.windlass.features.leaderboard.core.Ranges;
@@ -53,12 +55,19 @@ public final class SpreadWrites {
     }
 
     public static Step<Leaderboards, Answer> openRanges(
-            Request request, BoardCommand.CreateLeaderboard creation, List<Long> bounds, int partitions) {
+            Request request,
+            BoardCommand.CreateLeaderboard creation,
+            List<Long> bounds,
+            BoardOptions options,
+            int partitions) {
         return Plan.read(Route.at(0), new ReadNumber())
                 .then(lowest -> Plan.submit(
                         Route.shared(request.tenant()),
-                        new RangeCommand.OpenRanges(
-                                creation, new Ranges.Division(bounds, lowest, partitions), Optional.empty())));
+                        OptionsCommand.opening(
+                                creation,
+                                Optional.of(new RangeCommand.OpenRanges(
+                                        creation, new Ranges.Division(bounds, lowest, partitions), Optional.empty())),
+                                options)));
     }
 
     /**

@@ -1,18 +1,26 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Decimals;
 import io.windlass.features.leaderboard.Copies;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.NoTables;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.SplitRuns;
+import io.windlass.kernel.protocol.RespBatch;
+import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Notice;
 import io.windlass.kernel.table.RowType;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The partitions of a test, with what their leaders do by themselves. Requests name the leaderboard "race". */
@@ -54,6 +63,73 @@ record BoardGroup(CalledGroup<Leaderboards> group, Copies copies, List<Leaderboa
             copies.carry();
         }
         return answer;
+    }
+
+    /** Runs Redis commands as a transaction, and {@code meanwhile} before each command that it sends to a leader. */
+    String exec(Function<Command<Leaderboards>, Optional<Answer>> meanwhile, String... lines) {
+        List<RespBatch.Line> all = Stream.of(lines)
+                .map(line -> List.of(line.split(" ")))
+                .map(words -> new RespBatch.Line(words.get(0), words.subList(1, words.size())))
+                .toList();
+        Map<Integer, RespBatch.Served> served = new TreeMap<>();
+        Plan<Leaderboards> plan =
+                FEATURE.serve(new NoTables(), new RespBatch(0, List.of("race"), List.of(), all), true, served);
+        Answer end = Plans.run(
+                plan.begin(states.size()),
+                group,
+                intent -> meanwhile.apply(intent.command()).orElseGet(() -> group.submit(intent)));
+        return served.isEmpty()
+                ? JsonText.of(end)
+                : served.values().stream().map(one -> reply(one.answer())).collect(Collectors.joining("; "));
+    }
+
+    String exec(String... lines) {
+        return exec(any -> Optional.empty(), lines);
+    }
+
+    private static String reply(Answer answer) {
+        return answer instanceof Malformed error
+                ? error.detail()
+                : JsonText.of(answer)
+                        .replaceAll("DONE |\"\\w+\":|[\"{}\\[\\]]", "")
+                        .replace(',', ' ');
+    }
+
+    /** The sorted sets that an external system has after all notices. */
+    Map<String, Map<String, String>> mirror() {
+        Map<String, Map<String, String>> sets = new TreeMap<>();
+        for (int i = 0; i < states.size(); i++) {
+            LiveRun<Leaderboards> one = group.partitions().get(i);
+            for (LiveRun.Entry entry : one.log()) {
+                one.event(entry)
+                        .notices(states.get(i), entry.moment())
+                        .forEach(notice -> apply(notice.score().orElseThrow(), sets));
+            }
+        }
+        sets.values().removeIf(Map::isEmpty);
+        return sets;
+    }
+
+    private static void apply(Notice.Score score, Map<String, Map<String, String>> sets) {
+        Map<String, String> set = sets.computeIfAbsent(score.set(), any -> new TreeMap<>());
+        if (score.isDrop()) {
+            set.clear();
+        }
+        score.value()
+                .ifPresentOrElse(
+                        units -> set.put(score.member(), Decimals.shortest(units, score.decimals())),
+                        () -> set.remove(score.member()));
+    }
+
+    /** The webhooks that were sent. */
+    long announcements() {
+        int noted = WinnersCommand.SeasonWebhookNoted.class
+                .getAnnotation(Message.class)
+                .value();
+        return group.partitions().stream()
+                .flatMap(one -> one.log().stream())
+                .filter(entry -> entry.type() == noted)
+                .count();
     }
 
     private static Object[] withId(Object... fields) {
@@ -109,7 +185,7 @@ record BoardGroup(CalledGroup<Leaderboards> group, Copies copies, List<Leaderboa
     }
 
     static List<String> values(String answer, String member) {
-        return Pattern.compile("\"" + member + "\":\"?([\\w:]+)")
+        return Pattern.compile("\"" + member + "\":\"?([-\\w:.]+)")
                 .matcher(answer)
                 .results()
                 .map(one -> one.group(1))

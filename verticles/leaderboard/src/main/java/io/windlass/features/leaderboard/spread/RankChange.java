@@ -1,6 +1,7 @@
-package io.windlass.features.leaderboard.core;
+package io.windlass.features.leaderboard.spread;
 
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import java.util.List;
@@ -33,7 +34,7 @@ public record RankChange(String user, Optional<Entry> before, Optional<Entry> no
         out.text("user", user);
         if (now.isPresent()) {
             out.number("rank", now.get().rank());
-            out.number("score", now.get().points().first());
+            Units.write(out, "score", now.get().points().first(), now.get().decimals());
             now.get().profile().write(out);
         } else {
             out.absent("rank");

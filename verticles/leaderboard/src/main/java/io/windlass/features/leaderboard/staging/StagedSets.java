@@ -1,0 +1,138 @@
+package io.windlass.features.leaderboard.staging;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.archive.RankKey;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.score.Units;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.ByteStore;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Builds sorted sets as a database builds an index online. Steps fill in the members of the sources, and each write to
+ * a source updates its member at once. So no writer waits, and a filled set equals its formula at every moment.
+ */
+public final class StagedSets {
+    public static final List<RowType<?>> TABLES = List.of(StagedSet.ROWS, Dependents.ROWS, Unpublished.ROWS);
+    public static final String MORE_THAN_SCORES =
+            "members have names, metadata or sub-scores, which RENAME cannot move: ZUNIONSTORE copies the scores alone";
+
+    public final Records<Long, StagedSet> sets;
+    public final Records<Long, Unpublished> unpublished;
+    private final Records<Long, Dependents> dependents;
+    private final Rows<Score> scores;
+    private final ByteStore texts;
+    private final BiPredicate<Id128, Score> hasTexts;
+
+    /** The staged sets that read a season. */
+    record Dependents(long season, List<Long> sets) {
+        static final RecordTable<Long, Dependents> ROWS =
+                RecordTable.of("leaderboard-dependents", Long.class, Dependents.class);
+    }
+
+    /** An installed set whose members behind {@code after} have had no notice for external systems yet. */
+    public record Unpublished(long season, long leaderboard, Optional<RankKey> after) {
+        static final RecordTable<Long, Unpublished> ROWS =
+                RecordTable.of("leaderboard-unpublished", Long.class, Unpublished.class);
+    }
+
+    /** {@code hasTexts} tells whether a score of the leaderboard with a name has a player's name or metadata. */
+    public StagedSets(TableSource source, BiPredicate<Id128, Score> hasTexts) {
+        this.sets = StagedSet.ROWS.in(source);
+        this.unpublished = Unpublished.ROWS.in(source);
+        this.dependents = Dependents.ROWS.in(source);
+        this.scores = source.rows(Score.ROWS);
+        this.texts = source.bytes();
+        this.hasTexts = hasTexts;
+    }
+
+    /** This and the other changes are called by events only. */
+    public void begin(long season, Formula formula, Moment moment) {
+        sets.put(new StagedSet(season, formula, 0, 0, Optional.empty()).renewed(moment));
+        for (long source : formula.seasons()) {
+            dependents.put(new Dependents(
+                    source,
+                    Stream.concat(dependentsOf(source).stream(), Stream.of(season))
+                            .toList()));
+        }
+    }
+
+    public void renew(long season, Moment moment) {
+        sets.find(season).ifPresent(set -> sets.put(set.renewed(moment)));
+    }
+
+    /** Stops following the sources. The members stay. */
+    public void end(long season) {
+        for (long source : sets.get(season).formula().seasons()) {
+            List<Long> others =
+                    dependentsOf(source).stream().filter(one -> one != season).toList();
+            if (others.isEmpty()) {
+                dependents.remove(source);
+            } else {
+                dependents.put(new Dependents(source, others));
+            }
+        }
+        sets.remove(season);
+    }
+
+    /** Follows a row that was just written. */
+    public void changed(Score row) {
+        if (dependents.count() == 0) {
+            return;
+        }
+        for (long season : dependentsOf(row.season())) {
+            StagedSet set = sets.get(season);
+            compute(set, set.formula(), new String(texts.get(row.userReference()), StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Gives a user the score that the sources now yield. */
+    public void compute(StagedSet set, Formula formula, String user) {
+        Optional<BigDecimal> score = formula.score(user, member -> read(set, member));
+        Optional<Long> units = score.flatMap(number -> Units.of(number, formula.decimals()));
+        if (score.isPresent() && units.isEmpty()) {
+            sets.put(set.failed(Units.misfit(score.get(), formula.decimals())));
+        }
+        Id128 member = set.member(user);
+        Optional<Score> old = scores.find(Key.of(member));
+        if (old.isPresent() || units.isPresent()) {
+            Held held = units.map(first -> new Held(new Points(first, 0), set.filledAt()))
+                    .orElse(Held.NOTHING);
+            long reference =
+                    old.map(Score::userReference).orElseGet(() -> texts.add(user.getBytes(StandardCharsets.UTF_8)));
+            Score row = new Score(
+                    member, held.points(), held.since(), set.season(), reference, false, formula.isAscending());
+            scores.put(row);
+            changed(row);
+        }
+    }
+
+    /** Reads a member of a source, and fails a move that would lose a part of it. */
+    private Optional<Score> read(StagedSet set, Id128 member) {
+        Optional<Score> row = scores.find(Key.of(member)).filter(Score::isRanked);
+        if (set.formula().operation() == Formula.Operation.MOVE
+                && row.isPresent()
+                && (row.get().points().second() != 0
+                        || hasTexts.test(set.formula().operands().get(0).name(), row.get()))) {
+            sets.put(set.failed(MORE_THAN_SCORES));
+        }
+        return row;
+    }
+
+    private List<Long> dependentsOf(long season) {
+        return dependents.find(season).map(Dependents::sets).orElse(List.of());
+    }
+}
