@@ -42,9 +42,21 @@ final class HoursSpelling {
     private static final Pattern STANDARD = Pattern.compile("[0-9]{2}:[0-9]{2} ?- ?[0-9]{2}:[0-9]{2}");
     private static final Pattern OF_TWELVE = Pattern.compile("[1-9]|1[0-2]");
 
+    private static final Pattern LIST_SEPARATOR = Pattern.compile("[ ,;]*");
+
     private boolean isUnclear;
     private boolean shows24Hours;
     private boolean needs24Hours;
+
+    /** A range such as {@code 1:00-5:00} is in the morning only if another one shows that the business opens early. */
+    private boolean needsEarlyHours;
+
+    private boolean showsEarlyHours;
+
+    /** The end of the previous range, in the text and in minutes. */
+    private int previousEnd;
+
+    private int previousTo;
 
     private HoursSpelling() {}
 
@@ -58,7 +70,9 @@ final class HoursSpelling {
         String days = WEEKDAY.matcher(whole).replaceAll(HoursSpelling::weekday);
         HoursSpelling spelling = new HoursSpelling();
         String times = TIMES.matcher(days).replaceAll(range -> spelling.times(range, days));
-        return spelling.isUnclear || (spelling.needs24Hours && !spelling.shows24Hours)
+        return spelling.isUnclear
+                        || (spelling.needs24Hours && !spelling.shows24Hours)
+                        || (spelling.needsEarlyHours && !spelling.showsEarlyHours)
                 ? Optional.empty()
                 : Optional.of(times);
     }
@@ -97,9 +111,25 @@ final class HoursSpelling {
             isUnclear |= isEndOfTwelve && isStartEarly && to <= from;
             shows24Hours |= !isStartOfTwelve || !isEndOfTwelve;
             needs24Hours |= !STANDARD.matcher(range.group()).matches();
+            checkAfternoon(range, text, from, isStartOfTwelve && isEndOfTwelve);
         }
         isUnclear |= from > DAY;
-        return clock(from) + "-" + clock(to <= from ? to + DAY : to);
+        previousEnd = range.end();
+        previousTo = to <= from ? to + DAY : to;
+        return clock(from) + "-" + clock(previousTo);
+    }
+
+    /** Notes whether a range without am or pm may be in the afternoon, as in {@code 08:00-12:00, 1:00-5:00}. */
+    private void checkAfternoon(MatchResult range, String text, int from, boolean isOfTwelve) {
+        boolean isBeforeDawn = from >= HOUR && from < MORNING * HOUR;
+        String separator = text.substring(previousEnd, range.start());
+        if (previousEnd > 0 && LIST_SEPARATOR.matcher(separator).matches()) {
+            isUnclear |= (isBeforeDawn || isOfTwelve) && from < previousTo && previousTo <= from + NOON * HOUR;
+            // In 5:00-11:00, 13:00-18:00 the first range cannot be in the afternoon.
+            showsEarlyHours |= !isOfTwelve && needsEarlyHours && previousTo <= from;
+        }
+        needsEarlyHours |= isOfTwelve && isBeforeDawn;
+        showsEarlyHours |= !isOfTwelve && from >= HOUR && from <= MORNING * HOUR;
     }
 
     /**
