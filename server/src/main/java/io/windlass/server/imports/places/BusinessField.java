@@ -35,6 +35,8 @@ enum BusinessField {
     HOUSE_NUMBER("housenumber addrhousenumber houseno streetnumber hausnummer"),
     POSTCODE("postcode postalcode zip zipcode plz addrpostcode addressespostcode locationzipcode"),
     CITY("city town locality ort addrcity addresseslocality locationcity"),
+    STATE("state province stateprovince statecode addrstate addrprovince addressesregion locationstate"),
+    COUNTRY("country countrycode addrcountry addressescountry locationcountry"),
     HOURS("openinghoursweekdaytext regularopeninghoursweekdaydescriptions hoursweekdaytext"
             + " hours openinghours businesshours opening"),
     TIME_ZONE("timezone tz timezoneid"),

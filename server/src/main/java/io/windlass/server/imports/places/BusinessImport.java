@@ -38,6 +38,7 @@ public final class BusinessImport {
     private int waitingBytes;
     private long taken;
     private long replaced;
+    private long atZeroZero;
     private final FirstLines refusals;
     private long skipped;
     private final FirstLines notes;
@@ -98,6 +99,9 @@ public final class BusinessImport {
         if (replaced > 0) {
             err.println(replaced + " businesses replaced those that the node had under their ids");
         }
+        if (atZeroZero > 0) {
+            err.println("warning: " + atZeroZero + " businesses are at 0,0 in the Atlantic: check their coordinates");
+        }
         out.accept(
                 JsonObject.of(
                         "taken",
@@ -108,6 +112,8 @@ public final class BusinessImport {
                         skipped,
                         "replaced",
                         replaced,
+                        "at_zero_zero",
+                        atZeroZero,
                         "left_out",
                         leftOut,
                         "not_imported",
@@ -182,6 +188,10 @@ public final class BusinessImport {
         taken++;
         if (node.isEmpty() && taken <= PREVIEWED) {
             out.accept(item.business(), item.where() + ": " + item.business().encode());
+        }
+        if (item.isAtZeroZero()) {
+            atZeroZero++;
+            notes.add(item.where() + ": the coordinates are 0,0");
         }
         item.entry().unread().forEach(column -> unread.merge(column, 1L, Long::sum));
         item.leftOut().forEach((member, reason) -> {

@@ -2,6 +2,7 @@ package io.windlass.server.imports.places;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.windlass.base.geo.Coordinates;
 import io.windlass.edge.json.JsonReader;
 import io.windlass.features.places.PlacesFeature;
 import io.windlass.kernel.field.Field;
@@ -167,49 +168,31 @@ final class BusinessMapper {
                         .put(name, text)));
     }
 
-    /** The id is derived before an address line is added, so that a file replaces its earlier imports. */
+    /** Also derives a missing id, if the node would derive another one from this address. */
     private void putAddress() {
-        Optional<String> whole = entry.first(BusinessField.ADDRESS);
-        put("address", address(whole));
-        if (whole.isPresent()
-                || columns.isGiven(BusinessField.ADDRESS)
-                || entry.first(BusinessField.STREET).isPresent()) {
+        if (!accepted.keySet().containsAll(List.of("name", "latitude", "longitude"))) {
             return;
         }
-        Optional<String> line = entry.first(BusinessField.ADDRESS_LINE);
-        if (line.isEmpty() || !accepted.keySet().containsAll(List.of("name", "latitude", "longitude"))) {
+        long latitude = (Long) accepted.get("latitude");
+        long longitude = (Long) accepted.get("longitude");
+        String line = entry.first(BusinessField.ADDRESS).orElse("");
+        String forId = new EntryAddress(entry, line).forId();
+        put("address", Optional.of(forId).filter(text -> !text.isEmpty()));
+        if (line.isEmpty()
+                && !columns.isGiven(BusinessField.ADDRESS)
+                && entry.first(BusinessField.STREET).isEmpty()) {
+            line = entry.first(BusinessField.ADDRESS_LINE).orElse("");
+        }
+        String address = new EntryAddress(entry, line).at(new Coordinates((int) latitude, (int) longitude));
+        if (address.equals(forId)) {
             return;
         }
         if (!business.containsKey("business_id")) {
             business.put(
-                    "business_id",
-                    PlacesFeature.derivedId(
-                            (String) accepted.get("name"),
-                            (Long) accepted.get("latitude"),
-                            (Long) accepted.get("longitude"),
-                            (String) accepted.getOrDefault("address", "")));
+                    "business_id", PlacesFeature.derivedId((String) accepted.get("name"), latitude, longitude, (String)
+                            accepted.getOrDefault("address", "")));
         }
-        put("address", address(line));
-    }
-
-    /** Joins the parts in the order street, house number, postcode, city. */
-    private Optional<String> address(Optional<String> whole) {
-        String line = whole.or(() -> entry.first(BusinessField.STREET)).orElse("");
-        String number = missing(whole, BusinessField.HOUSE_NUMBER);
-        String town = missing(whole, BusinessField.POSTCODE) + " " + missing(whole, BusinessField.CITY);
-        return Optional.of(Stream.of(line + " " + number, town)
-                        .map(String::strip)
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining(", ")))
-                .filter(address -> !address.isEmpty());
-    }
-
-    /** A part of the address, unless the field for the whole address has it already. */
-    private String missing(Optional<String> whole, BusinessField part) {
-        String words = whole.map(line -> " " + line.replace(',', ' ') + " ").orElse("");
-        return entry.first(part)
-                .filter(text -> !words.contains(" " + text + " "))
-                .orElse("");
+        put("address", Optional.of(address));
     }
 
     /** Sets a member if the node would take the value, and otherwise notes the node's reason. */

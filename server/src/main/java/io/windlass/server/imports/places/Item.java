@@ -35,6 +35,11 @@ record Item(
         return new Item(where, source, entry, Kind.UNREADABLE, reason, business, leftOut);
     }
 
+    /** Whether a business that was read is at 0,0, which files write for unknown coordinates. */
+    boolean isAtZeroZero() {
+        return business.getDouble("latitude") == 0 && business.getDouble("longitude") == 0;
+    }
+
     boolean isRead() {
         return kind == Kind.READ;
     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dry runs, which need no node. */
@@ -57,6 +58,49 @@ class BusinessImportTest {
 
         has(shown, "'business_id':'" + new UUID(hash.high(), hash.low()));
         has(shown, "'address':'Lane 4, Town'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "39.8,-89.6,,12,Main St,,Springfield,IL,62701, | 12 Main St, Springfield, IL 62701",
+                "41.2,-96,5 Omaha St NE,,,,Omaha,NE,68102, | 5 Omaha St NE, Omaha, NE 68102",
+                "41.2,-96,\"5 Elm St, Omaha, NE 68102\",,,,Omaha,Nebraska,68102, | 5 Elm St, Omaha, NE 68102",
+                "41.2,-96,\"5 Elm St, Omaha\",,,,Omaha,NE,68102, | 5 Elm St, Omaha, NE 68102",
+                "0,0,,,,5 Elm St,Omaha,NE,68102,USA | 5 Elm St, Omaha, NE 68102",
+                "0,0,,10,High St,,London,,N1 1AA,United Kingdom | 10 High St, London N1 1AA",
+                "-33.9,151.1,,1,King St,,Sydney,NSW,2000, | 1 King St, Sydney NSW 2000",
+                "48.9,2.3,,8,Rue Cler,,Paris,,75007, | 8 Rue Cler, 75007 Paris",
+                "48.1,11.6,,4,Tal,,München,Bayern,80331, | Tal 4, 80331 München",
+                "-23.5,-46.6,,9,Rua Augusta,,São Paulo,SP,01305-000, | Rua Augusta, 9, São Paulo, SP, 01305-000",
+                "35.7,139.7,,1-2,銀座,,中央区,東京都,104-0061, | 104-0061 東京都 中央区 銀座 1-2",
+                "35.7,139.7,,1-2,Ginza,,Chuo,Tokyo,104-0061, | 1-2 Ginza, Chuo, Tokyo 104-0061"
+            })
+    void anAddressHasTheOrderOfItsCountry(String row, String address) throws IOException {
+        VerbRun run = dryRun("name,lat,lon,address,housenumber,street,address1,city,state,zip,country\na," + row);
+
+        has(run.done().output(), "'address':'" + address + "'");
+    }
+
+    @Test
+    void aBusinessKeepsTheIdThatAReleaseDerivedFromAnotherOrder() throws IOException {
+        Id128 hash =
+                Hashes.sha256Of128("a|410000000|-960000000|Elm St 5, 68102 Omaha".getBytes(StandardCharsets.UTF_8));
+
+        VerbRun run = dryRun("name,lat,lon,housenumber,street,city,state,zip\na,41,-96,5,Elm St,Omaha,NE,68102");
+
+        has(run.done().output(), "'business_id':'" + new UUID(hash.high(), hash.low()));
+    }
+
+    @Test
+    void businessesAtZeroZeroAreTakenWithAWarning() throws IOException {
+        VerbRun run =
+                dryRun("name,lat,lon\na,0,0\nGreenwich,51.5,0\nc,0.000,-0.0").done();
+
+        has(run.output(), "3 businesses would be taken");
+        has(run.errors(), "line 4: the coordinates are 0,0");
+        has(run.errors(), "warning: 2 businesses are at 0,0");
     }
 
     @Test
