@@ -19,6 +19,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             "  report        Every system beside its peers; writes perf/results/current.md.",
             "  against       The main paths beside those of another commit.",
             "  leaderboard   Sorted sets beside Redis.",
+            "  jobs          Workers of the queue beside BullMQ.",
             "  queue         The message queue beside Kafka.",
             "  queue-ids     The memory of the queue after many messages with ids.",
             "  metrics       Remote write and queries beside Prometheus and VictoriaMetrics.",

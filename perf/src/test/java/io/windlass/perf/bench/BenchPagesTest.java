@@ -13,6 +13,7 @@ import picocli.CommandLine;
 class BenchPagesTest {
     private static final Set<String> SCRIPTS = Set.of(
             "against",
+            "jobs",
             "last-room",
             "placement",
             "leaderboard",
