@@ -3,7 +3,7 @@ import { render } from '/console/lib/lit-html.js';
 import { Problem, key, messageOf, setKey, url } from './core/api.js';
 import { input } from './core/forms.js';
 import { connect, live, ticks } from './core/live.js';
-import { follow, go, route } from './core/router.js';
+import { follow, go, query, route } from './core/router.js';
 import { session, signIn } from './core/session.js';
 import { card, empty, heading, html, icon, link, nothing, notice } from './core/ui.js';
 import { overview, search } from './overview.js';
@@ -145,7 +145,8 @@ function keepFresh() {
   if (!session.caller) return;
   drawShell();
   const { section, page } = route(ALL);
-  const seconds = page?.seconds ?? REFRESH_SECONDS;
+  // A search may read a million rows, so it runs only when it is asked for.
+  const seconds = query('search') ? 0 : page?.seconds ?? REFRESH_SECONDS;
   const hasChanged = state.events !== ticks.at(-1)?.systems[section?.system ?? ''];
   const isDue = hasChanged || Date.now() - state.readAt > seconds * 1000 - 500;
   // New rows must not move under a pointer that selects text.

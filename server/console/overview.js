@@ -43,7 +43,7 @@ function latest(read) {
     // A key with a prefix cannot list everything.
     { result: undefined, failure: error instanceof Problem && error.status === 403 ? undefined : messageOf(error) }
   )).then((outcome) => {
-    const pause = outcome.result?.isPartial ? 0 : Math.max(READ_MILLIS, PAUSE_FACTOR * (Date.now() - start));
+    const pause = Math.max(READ_MILLIS, PAUSE_FACTOR * (Date.now() - start));
     Object.assign(reading, outcome, { isDone: true, dueAt: Date.now() + pause });
   });
   return reading;
@@ -163,7 +163,7 @@ async function searchPage() {
     : `Nothing ${isLimited() ? 'that this key can read ' : ''}was found.`;
   return html`${heading('Search', { about: html`Results for <code>${text}</code>` })}${failures}
     ${card('', links(hits, 'Result', empty(`${none} Try the beginning of a name, `
-      + 'a guest\'s email address, a whole id or a reference.')))}${gaps}`;
+      + 'an email address or an id, or a whole reference.')))}${gaps}`;
 }
 
 const PLAIN = { system: '', purpose: '', manual: 'console',

@@ -2,7 +2,7 @@
 import { Problem, get } from './api.js';
 import { filters as filterForm } from './forms.js';
 import { here, query } from './router.js';
-import { card, empty, html, nothing, notice, number, table } from './ui.js';
+import { card, empty, html, nothing, notice, table } from './ui.js';
 
 /** @typedef {import('./api.js').Json} Json @typedef {import('./router.js').Hit} Hit */
 
@@ -10,14 +10,16 @@ const PAGE = 25;
 const PAGE_MAX = 1000;
 const HITS_MAX = 8;
 const SHORT_PAGES_MAX = 20;
-const SEARCHED_PAGES_MAX = 3;
+
+/** The filter of a list that the node can search. @type {import('./forms.js').Field} */
+export const SEARCH = { name: 'search', label: 'Word begins with' };
 
 /**
  * A short or empty page may have a next one. Joins up to `max` of those to it, until it has `least` rows.
  * @param {(cursor: string) => Promise<Json>} read @param {string} member @param {string} cursor @param {number} max
- * @returns {Promise<Json>}
+ * @param {number} least @returns {Promise<Json>}
  */
-async function filled(read, member, cursor, max, least = 1) {
+async function filled(read, member, cursor, max, least) {
   const page = await read(cursor);
   if (max === 0 || !page.next_cursor || page[member].length >= least) return page;
   const rest = await filled(read, member, page.next_cursor, max - 1, least - page[member].length);
@@ -47,9 +49,10 @@ export async function list({
   let content;
   try {
     const read = (/** @type {string} */ from) => get(path, { limit: PAGE, ...parameters, ...chosen, cursor: from });
-    const page = await filled(read, member, query(cursor), SHORT_PAGES_MAX, PAGE);
+    const page = await filled(read, member, query(cursor), chosen.search ? 0 : SHORT_PAGES_MAX, PAGE);
     await Promise.all(page[member].map(async (/** @type {object} */ row) => Object.assign(row, await extend?.(row))));
-    content = html`${table(title || member, columns, page[member], isFiltered ? empty('Nothing matches.') : none)}
+    const unmatched = empty(page.next_cursor ? 'Nothing matches so far.' : 'Nothing matches.');
+    content = html`${table(title || member, columns, page[member], isFiltered ? unmatched : none)}
       ${query(cursor) || page.next_cursor ? html`<div class="row end">
         ${query(cursor) && html`<a class="button" href=${here({ [cursor]: '' })}>First page</a>`}
         ${page.next_cursor && html`<a class="button" href=${here({ [cursor]: page.next_cursor })}>Next page</a>`}
@@ -77,11 +80,14 @@ export async function all(path, member, parameters) {
   return rows;
 }
 
+/** The node's count and sums of a collection. @param {string} path @param {string} [prefix] of the ids */
+export const totals = async (path, prefix) => (await get(path, { only: 'totals', prefix })).totals;
+
 /**
  * Counts a collection, for the overview.
- * @param {string} path @param {string} member @param {[string, string]} unit in the singular and the plural
+ * @param {string} path @param {[string, string]} unit in the singular and the plural @param {string} [prefix]
  */
-export const count = async (path, member, unit) => ({ count: (await all(path, member)).length, unit });
+export const count = async (path, unit, prefix) => ({ count: (await totals(path, prefix)).count, unit });
 
 /** Whether a name, or a word of it, begins with a text, in any case. @param {string} name @param {string} text */
 export function begins(name, text) {
@@ -90,29 +96,22 @@ export function begins(name, text) {
 }
 
 /**
- * Searches a collection.
+ * Asks the node for the first matches in a collection.
  * @param {object} search
  * @param {string} search.path
  * @param {string} search.member the array in the answer
  * @param {(row: Json) => Hit} search.hit
  * @param {string} search.href the page that has the rest
- * @param {Parameters<typeof get>[1]} [search.parameters] the node's filters
- * @param {(row: Json) => boolean} [search.matches] the filter, if the node has none: it sees the first rows only
+ * @param {Parameters<typeof get>[1]} search.parameters the node's filters
  * @returns {Promise<Hit[]>}
  */
-export async function hits({ path, member, hit, href, parameters, matches }) {
-  const read = (/** @type {string} */ cursor) => (
-    get(path, { limit: matches ? PAGE_MAX : HITS_MAX, ...parameters, cursor }));
-  let page;
+export async function hits({ path, member, hit, href, parameters }) {
   try {
-    page = await filled(read, member, '', SEARCHED_PAGES_MAX);
+    const page = await get(path, { limit: HITS_MAX, ...parameters });
+    const gap = { text: `More ${member} may match.`, href, isGap: true };
+    return [...page[member].map(hit), ...page.next_cursor ? [gap] : []];
   } catch (error) {
     if (!(error instanceof Problem) || ![400, 403, 404, 410].includes(error.status)) throw error;
-    if (error.status === 403) return [{ text: `This key cannot search all ${member}.`, href, isGap: true }];
+    return error.status === 403 ? [{ text: `This key cannot search all ${member}.`, href, isGap: true }] : [];
   }
-  const rows = page?.[member].filter(matches ?? Boolean) ?? [];
-  const isCut = rows.length > HITS_MAX || (!matches && page?.next_cursor);
-  const gap = isCut ? `More ${member} may match.`
-    : page?.next_cursor && `Only ${number(page[member].length)} of the ${member} were searched word by word.`;
-  return [...rows.slice(0, HITS_MAX).map(hit), ...gap ? [{ text: gap, href, isGap: true }] : []];
 }

@@ -1,14 +1,14 @@
 /** Users, their friendships and their locations. */
 import { Problem, curl, find, get, getToEdit, send, url } from '../core/api.js';
 import { action, filters, invalid } from '../core/forms.js';
-import { begins, hits, list } from '../core/list.js';
+import { SEARCH, hits, list } from '../core/list.js';
 import { distance, map, pointFields, pointOf } from '../core/map.js';
 import { query } from '../core/router.js';
 import {
   badge, card, columns, counted, empty, facts, heading, html, id, link, nothing, notice, number, sectionHeading, source,
   table, time,
 } from '../core/ui.js';
-import { personButton } from './people.js';
+import { personButton, personHit } from './people.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/map.js').Point} Point */
 
@@ -164,7 +164,7 @@ async function detail({ user }) {
 }
 
 const listing = async () => html`${sectionHeading(friends, create())}${await list({
-  path: '/v1/users', member: 'users', filters: [{ name: 'prefix', label: 'Id begins with' }],
+  path: '/v1/users', member: 'users', filters: [SEARCH, { name: 'prefix', label: 'Id begins with' }],
   none: empty('No user has a profile yet. Add one, then a friend and a location.'),
   columns: [
     { label: 'User', cell: (row) => link(address(row.user_id), row.user_id) },
@@ -185,11 +185,13 @@ export const friends = {
   command: () => curl('PUT', '/v1/users/ann', { name: 'Ann' }),
   count: async () => ({ count: (await get('/v1/user-count')).count, unit: ['user', 'users'] }),
   async search(text) {
-    const users = { path: '/v1/users', member: 'users', href: url`/console/friends?prefix=${text}`,
-      hit: (/** @type {Json} */ one) => ({ text: `User ${one.user_id}, ${one.name}`, href: address(one.user_id) }) };
-    const [byId, byName, friendships] = await Promise.all([hits({ ...users, parameters: { prefix: text } }),
-      hits({ ...users, href: '/console/friends', matches: (one) => begins(`${one.user_id} ${one.name}`, text) }),
-      find(`${path(text)}/friends`, { limit: 1 })]);
-    return [...byId, ...byName, friendships?.friendships.length > 0 && { text: `User ${text}`, href: address(text) }];
+    const hit = (/** @type {Json} */ one) => personHit('User', one.user_id, one.name, address(one.user_id));
+    const href = url`/console/friends?search=${text}`;
+    return (await Promise.all([
+      find(path(text)).then((found) => found?.user_id && hit(found)),
+      hits({ path: '/v1/users', member: 'users', parameters: { search: text }, href, hit }),
+      find(`${path(text)}/friends`, { limit: 1 })
+        .then((found) => found?.friendships.length > 0 && hit({ user_id: text })),
+    ])).flat();
   },
 };

@@ -1,7 +1,7 @@
 /** API keys and the audit trail. */
 import { find, get, send, url } from '../core/api.js';
 import { action, invalid } from '../core/forms.js';
-import { begins, hits, list } from '../core/list.js';
+import { hits, list } from '../core/list.js';
 import { may, session } from '../core/session.js';
 import {
   badge, card, code, empty, facts, heading, html, id, link, notice, sectionHeading, source, time,
@@ -130,6 +130,6 @@ export const keys = {
     const hit = (/** @type {Json} */ key) => ({ text: `Key ${key.name}`, href: address(key.key_id) });
     const found = await find(path(text));
     return [found && hit(found), ...await hits(
-      { path: '/v1/keys', member: 'keys', matches: (key) => begins(key.name, text), hit, href: '/console/keys' })];
+      { path: '/v1/keys', member: 'keys', parameters: { search: text }, hit, href: '/console/keys' })];
   },
 };

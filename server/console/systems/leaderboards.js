@@ -1,14 +1,14 @@
 /** Leaderboards, their seasons and their players. */
 import { curl, find, get, getToEdit, send, url, withQuery } from '../core/api.js';
 import { action, filters, invalid } from '../core/forms.js';
-import { begins, count, hits, list } from '../core/list.js';
+import { SEARCH, count, hits, list } from '../core/list.js';
 import { query } from '../core/router.js';
 import { may, readPrefix } from '../core/session.js';
 import {
   badge, card, columns, empty, facts, figures, heading, html, id, link, nothing, number, sectionHeading, source, table,
   time,
 } from '../core/ui.js';
-import { personButton } from './people.js';
+import { personButton, personHit } from './people.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/forms.js').Field} Field */
 
@@ -229,9 +229,22 @@ async function playerPage({ name, user }) {
   ${source(withQuery(own, { season }), standing)}`;
 }
 
+const playerHit = (/** @type {Json} */ { leaderboard, user, name }) => (
+  personHit('Player', user, name, address(leaderboard) + url`/players/${user}`));
+
+const playerList = () => list({
+  title: 'Players', path: '/v1/players', member: 'players', none: empty('Nothing matches.'),
+  parameters: { search: query('search'), prefix: query('prefix') || readPrefix('leaderboards') },
+  columns: [
+    { label: 'Player', cell: (row) => link(playerHit(row).href, row.user) },
+    { label: 'Name', cell: (row) => row.name },
+    { label: 'Leaderboard', cell: (row) => link(address(row.leaderboard), row.leaderboard) },
+  ],
+});
+
 const listing = async () => html`${sectionHeading(leaderboards, create())}${await list({
   path: ALL, member: 'leaderboards',
-  filters: [{ name: 'prefix', label: 'Id begins with', value: readPrefix('leaderboards') }],
+  filters: [SEARCH, { name: 'prefix', label: 'Id begins with', value: readPrefix('leaderboards') }],
   none: empty('No leaderboards yet. Add one, and report a score.'),
   columns: [
     { label: 'Leaderboard', cell: (row) => link(address(row.id), row.id) },
@@ -241,7 +254,7 @@ const listing = async () => html`${sectionHeading(leaderboards, create())}${awai
     { label: 'Scores', cell: (row) => OPERATORS[row.operator] },
     { label: 'Next reset', cell: (row) => time(row.next_reset_at) },
   ],
-})}`;
+})}${query('search') ? await playerList() : nothing}`;
 
 /** @type {import('../core/router.js').Section} */
 export const leaderboards = {
@@ -251,12 +264,17 @@ export const leaderboards = {
   pages: [{ path: '', view: listing }, { path: ':name', view: detail },
     { path: ':name/players/:user', view: playerPage }],
   command: () => curl('POST', ALL, { id: 'chess' }),
-  count: () => count(withQuery(ALL, { prefix: readPrefix('leaderboards') }),
-    'leaderboards', ['leaderboard', 'leaderboards']),
+  count: () => count(ALL, ['leaderboard', 'leaderboards'], readPrefix('leaderboards')),
   async search(text) {
     const hit = (/** @type {Json} */ board) => ({ text: `Leaderboard ${board.id}`, href: address(board.id) });
-    return [await find(`${path(text)}/settings`) && hit({ id: text }), ...await hits({
-      path: ALL, member: 'leaderboards', parameters: { prefix: readPrefix('leaderboards') }, hit,
-      matches: (board) => begins(board.id, text), href: '/console/leaderboards' })];
+    const parameters = { prefix: readPrefix('leaderboards'), search: text };
+    const href = url`/console/leaderboards?search=${text}`;
+    return (await Promise.all([
+      find(`${path(text)}/settings`).then((found) => found && hit({ id: text })),
+      hits({ path: ALL, member: 'leaderboards', parameters, href, hit }),
+      find(url`/v1/users/${text}/scores`).then((found) => found?.scores.length > 0
+        && playerHit({ ...found.scores[0].entry, leaderboard: found.scores[0].id })),
+      hits({ path: '/v1/players', member: 'players', parameters, href, hit: playerHit }),
+    ])).flat();
   },
 };

@@ -27,6 +27,16 @@ const isServed = (/** @type {string} */ system) => session.info.systems.includes
 const readsHotels = () => may('hotel:read:');
 const hasNoUser = (/** @type {Json} */ stay) => !stay.user;
 
+/**
+ * A person among the results of a search.
+ * @param {string} kind @param {string} user @param {string} name
+ * @param {string} otherwise the address for a key that cannot read the person's page
+ */
+export const personHit = (kind, user, name, otherwise) => ({
+  text: [`${kind} ${user}`, name].filter(Boolean).join(', '),
+  href: may('users:read') ? page.person(user) : otherwise,
+});
+
 /** A link to the page of a person, for a key that can read it. @param {string} user */
 export const personButton = (user) => (
   may('users:read') ? html`<a class="button" href=${page.person(user)}>All data and erasure</a>` : nothing);

@@ -1,6 +1,6 @@
 /** The message queue. Its pages only read: none polls for a consumer group. */
-import { curl, find } from '../core/api.js';
-import { all, begins, count, hits } from '../core/list.js';
+import { curl, find, url } from '../core/api.js';
+import { all, count, hits } from '../core/list.js';
 import { readPrefix } from '../core/session.js';
 import { html, notice, sectionHeading } from '../core/ui.js';
 import { groupPage, groupPath, topicPage, topicPath } from './queue/addresses.js';
@@ -25,10 +25,11 @@ async function attention() {
 const search = async (text) => (await Promise.all([
   find(topicPath(text)).then((found) => found && { text: `Topic ${text}`, href: topicPage(text) }),
   find(groupPath(text)).then((found) => found && { text: `Consumer group ${text}`, href: groupPage(text) }),
-  hits({ path: '/v1/topics', member: 'topics', matches: ({ topic }) => begins(topic, text), href: '/console/queue',
+  hits({ path: '/v1/topics', member: 'topics', parameters: { search: text }, href: url`/console/queue?search=${text}`,
     hit: ({ topic }) => ({ text: `Topic ${topic}`, href: topicPage(topic) }) }),
-  hits({ path: '/v1/groups', member: 'groups', matches: ({ group }) => begins(group, text),
-    href: '/console/queue/groups', hit: ({ group }) => ({ text: `Consumer group ${group}`, href: groupPage(group) }) }),
+  hits({ path: '/v1/groups', member: 'groups', parameters: { search: text },
+    href: url`/console/queue/groups?search=${text}`,
+    hit: ({ group }) => ({ text: `Consumer group ${group}`, href: groupPage(group) }) }),
 ])).flat();
 
 /** @type {import('../core/router.js').Section} */
@@ -44,7 +45,7 @@ export const queue = {
     ...TOPIC_PAGES,
   ],
   command: () => curl('PUT', '/v1/topics/orders', { partitions: 4 }),
-  count: () => count('/v1/topics', 'topics', ['topic', 'topics']),
+  count: () => count('/v1/topics', ['topic', 'topics']),
   attention,
   search,
 };

@@ -1,7 +1,7 @@
 /** Webhooks and their deliveries. */
 import { find, get, getToEdit, send, url } from '../core/api.js';
 import { action, invalid, warned, words } from '../core/forms.js';
-import { begins, hits, list } from '../core/list.js';
+import { hits, list } from '../core/list.js';
 import {
   badge, card, code, duration, empty, facts, heading, html, id, link, number, sectionHeading, source, time,
 } from '../core/ui.js';
@@ -126,8 +126,8 @@ export const webhooks = {
   pages: [{ path: '', view: listing }, { path: ':name', view: detail }],
   attention: async () => (await Promise.all((await get('/v1/webhooks')).webhooks.map(trouble))).flat(),
   search: (text) => hits({
-    path: '/v1/webhooks', member: 'webhooks', parameters: { limit: undefined }, href: '/console/webhooks',
-    matches: (one) => begins(one.webhook_id, text),
+    path: '/v1/webhooks', member: 'webhooks', parameters: { limit: undefined, search: text },
+    href: '/console/webhooks',
     hit: (one) => ({ text: `Webhook ${one.webhook_id}`, href: address(one.webhook_id) }),
   }),
 };

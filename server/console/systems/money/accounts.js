@@ -2,7 +2,7 @@
 import { download, exchange, find, get, messageOf, send, url, withQuery } from '../../core/api.js';
 import { chart } from '../../core/chart.js';
 import { action, filters, invalid } from '../../core/forms.js';
-import { list } from '../../core/list.js';
+import { SEARCH, list } from '../../core/list.js';
 import { query } from '../../core/router.js';
 import { may, readPrefix } from '../../core/session.js';
 import {
@@ -36,8 +36,9 @@ export const openAction = () => action({
 
 export const accountList = () => list({
   title: 'Accounts', path: '/v1/accounts', member: 'accounts',
-  actions: exportButton(withQuery('/v1/accounts', { prefix: query('prefix') || readPrefix('wallet') }), 'accounts.csv'),
-  filters: [{ name: 'prefix', label: 'Name begins with', value: readPrefix('wallet') }],
+  actions: exportButton(withQuery('/v1/accounts',
+    { prefix: query('prefix') || readPrefix('wallet'), search: query('search') }), 'accounts.csv'),
+  filters: [SEARCH, { name: 'prefix', label: 'Id begins with', value: readPrefix('wallet') }],
   none: empty('No accounts yet. Open an external one and a customer\'s, then transfer between them.'),
   columns: [
     { label: 'Account', cell: (row) => to('account', row.account_id) },

@@ -1,7 +1,7 @@
 /** The section of hotels. */
 import { curl, find, get, send, url, withQuery } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { begins, count, hits, list } from '../../core/list.js';
+import { SEARCH, count, hits, list } from '../../core/list.js';
 import { go, query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
 import { card, counted, empty, html, id, link, nothing, sectionHeading, table } from '../../core/ui.js';
@@ -31,7 +31,7 @@ async function listing() {
   }
   return html`${sectionHeading(hotels, create())}${await list({
     path: '/v1/hotels', member: 'hotels',
-    filters: [{ name: 'prefix', label: 'Id begins with', value: readPrefix('hotel') }],
+    filters: [SEARCH, { name: 'prefix', label: 'Id begins with', value: readPrefix('hotel') }],
     none: empty('No hotels yet. Add one, then its room types.'),
     extend: async (row) => (await find('/v1/arrivals', { prefix: row.hotel_id, limit: 1 }))?.hotels[0],
     columns: [
@@ -48,7 +48,7 @@ async function listing() {
 async function reservationList() {
   const [stuck, all] = await Promise.all([find('/v1/reservations/stuck'), list({
     path: '/v1/reservations', member: 'reservations', columns: ALL,
-    filters: [{ name: 'email', label: 'Guest\'s email' }, { name: 'account_id', label: 'Paid by the account' },
+    filters: [SEARCH, { name: 'email', label: 'Guest\'s email' }, { name: 'account_id', label: 'Paid by the account' },
       STAY_STATUS],
     none: empty('No reservations yet. Choose a hotel to book a room.'),
   })]);
@@ -68,14 +68,15 @@ async function search(text) {
   const hotel = (/** @type {Json} */ one) => ({ text: `Hotel ${one.name}`, href: page.hotel(one.hotel_id) });
   const stay = (/** @type {Json} */ one) => ({ href: page.reservation(one.reservation_id),
     text: `Reservation of ${one.guest.name} at ${one.hotel_id}, from ${one.check_in}` });
-  const stays = { path: '/v1/reservations', member: 'reservations', hit: stay, href: '/console/hotels/reservations' };
+  // A whole address has an index, which also reaches the oldest stays.
+  const guest = { [/.@.+\../.test(text) ? 'email' : 'search']: text };
   return (await Promise.all([
     find(url`/v1/hotels/${text}`).then((found) => found && hotel(found)),
     find(url`/v1/reservations/${text}`).then((found) => found?.guest && stay(found)),
-    hits({ path: '/v1/hotels', member: 'hotels', parameters: { prefix: readPrefix('hotel') }, hit: hotel,
-      matches: (one) => begins(`${one.hotel_id} ${one.name}`, text), href: '/console/hotels' }),
-    hits(/.@.+\../.test(text) ? { ...stays, parameters: { email: text }, href: withQuery(stays.href, { email: text }) }
-      : { ...stays, matches: ({ guest }) => begins(`${guest.name} ${guest.email ?? ''}`, text) }),
+    hits({ path: '/v1/hotels', member: 'hotels', parameters: { prefix: readPrefix('hotel'), search: text }, hit: hotel,
+      href: url`/console/hotels?search=${text}` }),
+    hits({ path: '/v1/reservations', member: 'reservations', parameters: guest, hit: stay,
+      href: withQuery('/console/hotels/reservations', guest) }),
   ])).flat();
 }
 
@@ -91,7 +92,7 @@ export const hotels = {
     { path: 'reservations/:name', view: reservationPage },
   ],
   command: () => curl('PUT', '/v1/hotels/h1', { name: 'Harbour', currency: 'USD' }),
-  count: () => count(withQuery('/v1/hotels', { prefix: readPrefix('hotel') }), 'hotels', ['hotel', 'hotels']),
+  count: () => count('/v1/hotels', ['hotel', 'hotels'], readPrefix('hotel')),
   attention,
   search,
 };

@@ -1,7 +1,7 @@
 /** The section of payments, with its lists of refunds, disputes and stuck work. */
 import { curl, find, get, send, url } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { begins, count, hits, list } from '../../core/list.js';
+import { count, hits, list } from '../../core/list.js';
 import { here, query } from '../../core/router.js';
 import { card, counted, empty, html, id, money, nothing, sectionHeading, table, time } from '../../core/ui.js';
 import { STATUS, amountColumn, outcome, page, statusFilter, to } from './common.js';
@@ -169,8 +169,8 @@ const search = async (text) => (await Promise.all([
   }),
   find(url`/v1/orders/${text}/payment`).then((found) => found && { href: page.payment(found.payment_id),
     text: `Order ${text}, in a payment of ${money(found.amount, found.currency)} by ${found.buyer}` }),
-  hits({ path: '/v1/sellers', member: 'sellers', href: '/console/payments/sellers',
-    matches: (one) => begins(`${one.seller_id} ${one.name}`, text),
+  hits({ path: '/v1/sellers', member: 'sellers', parameters: { search: text },
+    href: url`/console/payments/sellers?search=${text}`,
     hit: (one) => ({ text: `Seller ${one.name}`, href: page.seller(one.seller_id) }) }),
 ])).flat();
 
@@ -193,7 +193,7 @@ export const payments = {
     { path: 'reconciliations/:name', view: reconciliationPage },
   ],
   command: () => curl('PUT', '/v1/sellers/s1', { name: 'Books', currency: 'USD' }),
-  count: () => count('/v1/sellers', 'sellers', ['seller', 'sellers']),
+  count: () => count('/v1/sellers', ['seller', 'sellers']),
   attention,
   search,
 };

@@ -1,7 +1,7 @@
 /** Sellers and their payouts. */
 import { find, get, getToEdit, send, url } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { list } from '../../core/list.js';
+import { SEARCH, list } from '../../core/list.js';
 import {
   badge, card, empty, facts, figures, heading, html, id, money, nothing, source, table, time,
 } from '../../core/ui.js';
@@ -36,7 +36,8 @@ export const addSeller = () => action({
 });
 
 export const sellerList = () => list({
-  path: '/v1/sellers', member: 'sellers', none: empty('No sellers yet. Add one: every order belongs to a seller.'),
+  path: '/v1/sellers', member: 'sellers', filters: [SEARCH],
+  none: empty('No sellers yet. Add one: every order belongs to a seller.'),
   columns: [
     { label: 'Seller', cell: (row) => to('seller', row.seller_id) },
     { label: 'Name', cell: (row) => row.name },

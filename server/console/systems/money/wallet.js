@@ -1,7 +1,7 @@
 /** The section of the wallet, with its live events and its trial balance. */
 import { curl, find, get, send, url, withQuery } from '../../core/api.js';
 import { filters } from '../../core/forms.js';
-import { begins, hits } from '../../core/list.js';
+import { hits } from '../../core/list.js';
 import { query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
 import {
@@ -90,15 +90,14 @@ async function search(text) {
     hit: (one) => ({ href: page.transfer(one),
       text: `Transfer of ${money(one.amount, one.currency)} from ${one.from_account} to ${one.to_account}` }),
   });
-  const account = (/** @type {Json} */ one) => (
-    { text: `Account ${one.account_id}`, href: page.account(one.account_id) });
-  const prefix = readPrefix('wallet').startsWith(text) ? readPrefix('wallet') : text;
+  const account = (/** @type {Json} */ one) => ({ href: page.account(one.account_id),
+    text: [`Account ${one.account_id}`, one.metadata?.name, one.metadata?.email].filter(Boolean).join(', ') });
   return (await Promise.all([
     find(url`/v1/accounts/${text}`).then((found) => found && account(found)),
-    hits({ path: '/v1/accounts', member: 'accounts', parameters: { prefix }, hit: account,
-      href: url`/console/wallet?prefix=${prefix}` }),
+    hits({ path: '/v1/accounts', member: 'accounts', parameters: { prefix: readPrefix('wallet'), search: text },
+      hit: account, href: url`/console/wallet?search=${text}` }),
     transfers('transaction_id'), transfers('reference'),
-    hits({ path: '/v1/holds', member: 'holds', matches: (one) => begins(one.hold_id, text),
+    hits({ path: '/v1/holds', member: 'holds', parameters: { search: text },
       href: '/console/wallet/holds', hit: (one) => ({ text: `Hold on ${one.from_account}`, href: page.hold(one) }) }),
   ])).flat();
 }

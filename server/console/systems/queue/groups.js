@@ -1,7 +1,7 @@
 /** Consumer groups: their lag, members and offsets. */
 import { find, get, send } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { list } from '../../core/list.js';
+import { SEARCH, list } from '../../core/list.js';
 import {
   badge, card, columns, empty, figures, heading, html, id, link, number, source, table, timeline,
 } from '../../core/ui.js';
@@ -29,7 +29,8 @@ export const noGroups = () => empty('No consumer groups. A group appears with th
   link('/docs/queue#consumer-groups', 'How to consume'));
 
 export const groupList = () => list({
-  path: '/v1/groups', member: 'groups', none: noGroups(), extend: withShares,
+  path: '/v1/groups', member: 'groups', filters: [SEARCH],
+  none: noGroups(), extend: withShares,
   columns: [...GROUP_COLUMNS, { label: 'Topics',
     cell: (row) => topicsOf(row.shares).map((topic) => html`${link(topicPage(topic), topic)} `) }],
 });

@@ -1,7 +1,7 @@
 /** Topics: their list, and the tabs of one. */
 import { find, get, getToEdit, send, withQuery } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { list } from '../../core/list.js';
+import { SEARCH, list } from '../../core/list.js';
 import {
   badge, bytes, card, counted, empty, facts, figures, heading, html, id, link, nothing, notice, number, part, source,
   table, tabs, time,
@@ -57,7 +57,8 @@ export const create = () => action({
 });
 
 export const topicList = () => list({
-  path: '/v1/topics', member: 'topics', none: empty('No topics yet. Create one, or load the sample on the overview.'),
+  path: '/v1/topics', member: 'topics', filters: [SEARCH],
+  none: empty('No topics yet. Create one, or load the sample on the overview.'),
   extend: async ({ topic }) => ({
     parts: (await find(`${topicPath(topic)}/partitions`))?.partitions ?? [], isAiling: await hasDeadLetters(topic) }),
   columns: [

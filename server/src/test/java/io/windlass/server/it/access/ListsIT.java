@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,7 @@ class ListsIT {
     private static Path data;
 
     private static LocalDate day;
+    private static ListedMoney money;
     private static KeyedNode node;
     private static Client http;
     private static StripeStandIn stripe;
@@ -86,18 +89,21 @@ class ListsIT {
         released = new ReleasedCursors(
                 List.of(ApiBreaks.releasedDocument(Release.FORMAT_2), ApiBreaks.releasedDocument(Release.FORMAT_3)));
         day = LocalDate.now(ZoneOffset.UTC).plusDays(9);
+        money = new ListedMoney(http, day);
         paths = http.get("/openapi.json").json().get("paths");
         send("PUT /v1/accounts/bank", "{'currency':'USD','kind':'external'}");
         send("PUT /v1/receivers/ops", "{'email':{'to':['a@example.org']}}");
         for (String id : List.of("w1", "w2", "w3")) {
-            addMoney(id);
+            money.addMoney(id);
             addDefinitions(id);
             addOthers(id);
         }
-        addStuck();
-        addEntries();
+        money.addStuck();
+        atStripe = node.key(1, "read", "write", "operate");
+        new ListedMoney(atStripe, day).addEntries(stripe);
         send("POST /v1/leaderboards/w1/seasons/1/end", "{}");
         send("POST /v1/leaderboards/w1/seasons/2/end", "{}");
+        List.of("w1", "w2", "w3").forEach(user -> score("w3", user, 1));
         Await.untilAsserted(() -> http.get("/v1/webhooks/w1/deliveries").has("/deliveries/2/delivery_id", "1"));
     }
 
@@ -105,73 +111,6 @@ class ListsIT {
     static void stop() {
         node.close();
         stripe.close();
-    }
-
-    /** Only Stripe has entries, so they belong to a second tenant. A new key has them read at once. */
-    private static void addEntries() {
-        stripe.listFees("txn_1", "txn_2", "txn_3");
-        atStripe = node.key(1, "read", "write", "operate");
-        send(atStripe, "PUT /v1/psp/stripe", "{'secret_key':'sk_test_a'}");
-        send(atStripe, "PUT /v1/sellers/w1", "{'name':'S','currency':'USD'}");
-        send(atStripe, "POST /v1/payments", payment("w1", "30.00"));
-        send(atStripe, "PUT /v1/psp/stripe", "{'secret_key':'sk_test_b'}");
-        Await.untilAsserted(() -> atStripe.get("/v1/psp/entries").has("/entries/2/amount", "-0.05"));
-    }
-
-    private static void addMoney(String id) {
-        send("PUT /v1/accounts/" + id, "{'currency':'USD'}");
-        String moved = "{'transaction_id':'%s','from_account':'%s','to_account':'%s','amount':'1','currency':'USD'}";
-        send("POST /v1/transfers", moved.formatted(id, "bank", "w1"));
-        send("POST /v1/holds", moved.formatted(id, "w1", "bank"));
-        send("PUT /v1/sellers/" + id, "{'name':'S','currency':'USD'}");
-        sell(id, "30.00");
-        send(
-                "POST /v1/payments/" + id + "/refunds",
-                "{'refund_id':'%1$s','order_id':'%1$s','amount':'1'}".formatted(id));
-        send("POST /v1/orders/" + id + "/delivered", "{}");
-        send("POST /v1/payouts", "{'payout_id':'" + id + "','seller_id':'w1','amount':'1'}");
-        send("POST /sandbox/payments/" + id + "/simulate", "{'event':'dispute_opens','amount':'1'}");
-        http.send(
-                "POST",
-                "/v1/reconciliations?psp=sandbox",
-                "text/csv",
-                http.get("/sandbox/settlements").body());
-    }
-
-    /** Frozen accounts refuse the refunds of guests and the earnings of a seller. */
-    private static void addStuck() {
-        String frozen = "{'direction':'credit'}";
-        send("PUT /v1/hotels/x", "{'name':'X','currency':'USD'}");
-        send("PUT /v1/hotels/x/room-types/d", "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
-        send("PUT /v1/accounts/x", "{'currency':'USD','overdraft_limit':'99'}");
-        send("POST /v1/accounts/x/freeze", frozen);
-        send("POST /v1/accounts/payments:payable:w1/freeze", frozen);
-        for (int i = 1; i <= 3; i++) {
-            String stay = draft("x", "d");
-            send("POST /v1/reservations", "{'reservation_id':'" + stay + "','account_id':'x'}");
-            Await.untilAsserted(() -> http.get("/v1/reservations/" + stay).has("/status", "PAID"));
-            http.post("/v1/reservations/" + stay + "/cancel", "{}").has("/refund_status", "OPEN");
-            sell("x" + i, i + "0.00");
-            send("POST /v1/orders/x" + i + "/delivered", "{}");
-        }
-    }
-
-    private static String payment(String id, String amount) {
-        return "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
-                + id + "','seller_id':'w1','amount':'" + amount + "','currency':'USD'}]}";
-    }
-
-    private static void sell(String id, String amount) {
-        send("POST /v1/payments", payment(id, amount));
-        send("POST /sandbox/payments/" + id + "/pay", "{'card':'pays'}");
-        Await.untilAsserted(() -> http.get("/v1/payments/" + id).has("/status", "SUCCEEDED"));
-    }
-
-    private static String draft(String hotel, String type) {
-        String body = "{'hotel_id':'%s','room_type':'%s','check_in':'%s','check_out':'%s',"
-                + "'guest':{'name':'A','email':'a@example.org'}}";
-        return send("POST /v1/reservations/draft", body.formatted(hotel, type, day, day.plusDays(1)))
-                .at("/reservation_id");
     }
 
     private static void addDefinitions(String id) {
@@ -193,7 +132,7 @@ class ListsIT {
         send("PUT /v1/users/w1/friends/f" + id, "{}");
         send("POST /v1/businesses/" + id + "/owner", "{'owner':'w1'}");
         send("PUT /v1/hotels/w1/room-types/" + id, "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
-        draft("w1", "w1");
+        money.draft("w1", "w1");
         send("PUT /v1/webhooks/" + id, "{'url':'" + http.base() + "/nowhere','events':['shop.opened']}");
         send("POST /v1/webhooks/announcements", "{'message_id':'" + id + "','event':'shop.opened','data':{}}");
         send("PUT /v1/topics/" + id, "{'partitions':2,'max_deliveries':1}");
@@ -250,6 +189,80 @@ class ListsIT {
                     .has("/code", "invalid-field");
             http.get("/v1/sellers?limit=1" + cursor(first)).expect(400);
         }
+    }
+
+    @Test
+    void everySearchPagesThroughItsMatchesAndShowsNoOtherTenant() {
+        List<String> lists = paths.propertyStream()
+                .filter(path -> path.getValue().at("/get/description").asText().contains("search="))
+                .map(Map.Entry::getKey)
+                .toList();
+        assertEquals(12, lists.size(), lists::toString);
+        Client stranger = node.key(7, "read", "operate");
+        assertAll(lists.stream().map(path -> () -> {
+            String member = path.substring("/v1/".length());
+            String query = path + "?search="
+                    + Map.of("reservations", "a@ex")
+                            .getOrDefault(
+                                    member,
+                                    member.equals("keys")
+                                            ? page(path).at("/keys/0/name").asText()
+                                            : "W");
+            List<String> whole = items(page(query));
+            assertTrue(whole.size() >= 3, query + whole);
+            assertEquals(0, page(path + "?search=nobody").get(member).size(), path);
+            assertEquals(
+                    member.equals("keys") ? 1 : 0,
+                    stranger.get(query).expect(200).json().get(member).size(),
+                    path);
+            if (parameters(path).contains("cursor")) {
+                JsonNode first = page(query + "&limit=1");
+                assertEquals(1, first.get(member).size(), path);
+                assertEquals(whole, rest(query + "&limit=2", first), path);
+                assertEquals(
+                        1 + whole.size(),
+                        http.send("GET", query, "", "Accept", "text/csv")
+                                .body()
+                                .lines()
+                                .count(),
+                        path);
+            }
+        }));
+    }
+
+    @Test
+    void theTotalsOfGroupsHaveTheLagOfEach() {
+        int lag = Stream.of("w1", "w2", "w3")
+                .flatMap(group -> page("/v1/groups/" + group).findValues("lag").stream())
+                .mapToInt(JsonNode::asInt)
+                .sum();
+        assertTrue(lag > 0);
+        http.get("/v1/groups?only=totals").has("/totals/count", "3").has("/totals/lag", "" + lag);
+    }
+
+    @Test
+    void aSearchFindsTheFewAmongThousandsWithinThePrefixOfItsKey() {
+        Client app = node.key(8, "read", "write", "operate", "score");
+        send(app, "POST /v1/leaderboards", "{'id':'cup','partition':'hash'}");
+        IntStream.range(0, 2_400).parallel().forEach(i -> {
+            String name = "'name':'Ann " + (i % 200 == 199 ? "Müller'" : "Lee'");
+            send(app, "PUT /v1/users/u" + i, "{" + name + "}");
+            send(app, "PUT /v1/accounts/u" + i, "{'currency':'USD','metadata':{" + name + "}}");
+            send(app, "POST /v1/leaderboards/cup/scores", "{'user':'u" + i + "','delta':1," + name + "}");
+        });
+        for (String list : List.of("users", "accounts", "players")) {
+            JsonNode all = app.get("/v1/" + list + "?search=muller").expect(200).json();
+            assertEquals(12, all.get(list).size(), list);
+            assertTrue(all.get("next_cursor").isNull(), list);
+        }
+        Client limited = node.key(8, "wallet:read:u23", "leaderboards:read:league");
+        limited.get("/v1/accounts?search=muller").expect(403);
+        limited.get("/v1/players?search=muller").expect(403);
+        assertEquals(
+                List.of("u2399"),
+                limited.get("/v1/accounts?search=muller&prefix=u23").json().findValuesAsText("account_id"));
+        limited.get("/v1/players?search=muller&prefix=league").expect(200).has("/players/0/user", "");
+        app.get("/v1/players?cursor=2-x").expect(400);
     }
 
     @Test
@@ -372,7 +385,7 @@ class ListsIT {
         return send(http, request, body);
     }
 
-    private static Got send(Client client, String request, String body) {
+    static Got send(Client client, String request, String body) {
         String[] words = request.split(" ", 2);
         Got answer = client.send(words[0], words[1], "application/json", body.replace('\'', '"'));
         assertTrue(answer.status() < 300, request + answer.body());

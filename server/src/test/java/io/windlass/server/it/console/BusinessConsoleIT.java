@@ -136,6 +136,34 @@ class BusinessConsoleIT {
     }
 
     @Test
+    void theSearchFindsUsersPlayersAndAccountsByNameAndLeadsToTheOtherMatches() {
+        Client app = client(4, "\"read\",\"write\",\"operate\",\"score\"");
+        app.post("/v1/leaderboards", "{\"id\":\"cup\"}").expect(201);
+        app.put("/v1/users/u7", "{\"name\":\"Zoë Quist\"}");
+        app.put("/v1/accounts/a7", "{\"currency\":\"EUR\",\"metadata\":{\"email\":\"quist@example.org\"}}")
+                .expect(201);
+        IntStream.range(0, 10)
+                .forEach(i -> app.post(
+                                "/v1/leaderboards/cup/scores",
+                                "{\"user\":\"p" + i + "\",\"delta\":1,\"name\":\"Al Quist\"}")
+                        .expect(200));
+        try {
+            signIn(app.key());
+            for (int width : new int[] {DESKTOP, PHONE}) {
+                user.opens("/console/search?q=quist", width)
+                        .sees("User u7, Zoë Quist")
+                        .sees("Player p9, Al Quist");
+                user.sees("Account a7, quist@example.org").findsNoFault("search-people");
+                user.clicks("More players may match.").sees("p0").findsNoFault("search-players");
+                user.opens("/console/wallet?search=quist@", width).sees("a7").findsNoFault("search-accounts");
+                user.opens("/console/friends?search=zoe", width).sees("u7").findsNoFault("search-users");
+            }
+        } finally {
+            signIn(shop.key());
+        }
+    }
+
+    @Test
     void aKeyWithPrefixesFindsItsAccountsAndIsToldWhatWasNotSearched() {
         String key = client(1, "\"wallet:read:bank\",\"hotel:read:h1\"").key();
         try {

@@ -20,6 +20,7 @@ import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.record.RecentSums;
 import io.windlass.kernel.record.archive.GroupIndex;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Compares the money at the providers, in the payments and in the wallet. */
 final class PaymentInvariants {
@@ -61,6 +63,7 @@ final class PaymentInvariants {
         for (Payment.Status status : Payment.Status.values()) {
             all(state.paymentsByStatus, Payments.statusGroup(0, status)).forEach(this::checkPayment);
         }
+        checkVolumes();
         all(state.payoutsByTenant, 0).forEach(this::checkPayout);
         state.sellers.forEach(this::checkSeller);
         long atSandboxAll =
@@ -92,6 +95,27 @@ final class PaymentInvariants {
                                 .word(),
                         "a dispute"));
         checkLedger();
+    }
+
+    /** The kept sums have the succeeded payments of the last two calendar days. */
+    private void checkVolumes() {
+        long day = 86_400_000_000_000L;
+        long newest = Stream.of(Payment.Status.values())
+                .flatMap(status -> all(state.paymentsByStatus, Payments.statusGroup(0, status)).stream())
+                .mapToLong(Payment::createdAtNanos)
+                .max()
+                .orElse(0);
+        long from = newest - newest % day - day;
+        List<Payment> paid = all(state.paymentsByStatus, Payments.statusGroup(0, Payment.Status.SUCCEEDED)).stream()
+                .filter(one -> one.createdAtNanos() >= from && one.createdAtNanos() > state.volumes.since())
+                .toList();
+        List<RecentSums.Quarter> kept = state.volumes.from(0, from);
+        assertEquals(
+                paid.size(), kept.stream().mapToLong(RecentSums.Quarter::count).sum(), "the counted payments");
+        assertEquals(
+                paid.stream().mapToLong(Payment::amount).sum(),
+                kept.stream().mapToLong(one -> one.sum().longValueExact()).sum(),
+                "the sum of the payments");
     }
 
     private static <R> List<R> all(GroupIndex<R> index, long group) {

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.GrantSystems;
+import io.windlass.kernel.endpoint.ListSearch;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
@@ -65,11 +66,14 @@ final class KeysEndpoints {
                                 Success.CREATED,
                                 (wish, request) -> create(wish, request.principal(), keys.get(), systems))
                         .unrepeatable(),
-                RecordEndpoint.get(1_202, ALL, Scope.READ, "Lists the API keys on the log")
-                        .asks(
-                                ListKeys.Paging.class,
-                                ListKeys.Page.class,
-                                (paging, request) -> new ListKeys(visible(request), paging)),
+                ListSearch.of(
+                        RecordEndpoint.get(1_202, ALL, Scope.READ, "Lists the API keys on the log")
+                                .asks(
+                                        ListKeys.Paging.class,
+                                        ListKeys.Page.class,
+                                        (paging, request) -> new ListKeys(visible(request), paging)),
+                        "key_id",
+                        "name"),
                 RecordEndpoint.get(1_203, ONE, Scope.READ, "Reads an API key")
                         .asks(Id.class, StoredKey.Shown.class, (id, request) -> show(id.keyId(), visible(request))),
                 expire(),

@@ -10,6 +10,7 @@ import static io.windlass.kernel.record.RecordEndpoint.put;
 
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
@@ -46,8 +47,10 @@ final class WebhooksEndpoints {
                                 Success.CREATED))),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")
                         .asks(WebhooksQuestion.ShowWebhook.class, WebhooksQuestion.Entry.class),
-                get(1_003, ALL, OPERATE, "Lists all webhooks")
-                        .asks(WebhooksQuestion.ListWebhooks.class, WebhooksQuestion.All.class),
+                ListSearch.of(
+                        get(1_003, ALL, OPERATE, "Lists all webhooks")
+                                .asks(WebhooksQuestion.ListWebhooks.class, WebhooksQuestion.All.class),
+                        "webhook_id"),
                 CONDITIONS.guard(delete(1_004, WEBHOOK, OPERATE, "Deletes a webhook")
                         .submits(WebhooksCommand.RemoveWebhook.class, WebhooksEvent.Removed.class)),
                 get(1_005, DELIVERIES, READ, "Lists the latest deliveries of a webhook")

@@ -15,6 +15,8 @@ import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
+import io.windlass.kernel.endpoint.ListTotals;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.BrokerFeature;
 import io.windlass.kernel.feature.DocumentedFeature;
@@ -157,7 +159,24 @@ public final class QueueFeature
 
     @Override
     public List<Endpoint<Topics>> endpoints() {
-        return endpoints;
+        return endpoints.stream().map(this::searchable).toList();
+    }
+
+    private static String route(Endpoint<?> endpoint) {
+        return endpoint.method() + " " + endpoint.path();
+    }
+
+    private Endpoint<Topics> searchable(Endpoint<Topics> endpoint) {
+        return switch (route(endpoint)) {
+            case "GET /v1/topics" -> ListTotals.of(ListSearch.of(endpoint, "topic"));
+            case "GET /v1/groups" -> {
+                Optional<Endpoint<Topics>> group = endpoints.stream()
+                        .filter(one -> route(one).equals("GET /v1/groups/{group}"))
+                        .findFirst();
+                yield ListTotals.of(ListSearch.of(endpoint, "group"), group, "lag");
+            }
+            default -> endpoint;
+        };
     }
 
     @Override

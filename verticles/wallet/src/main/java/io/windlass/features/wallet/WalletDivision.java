@@ -17,6 +17,7 @@ import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Volumes;
 import io.windlass.features.wallet.orders.Ordered;
 import io.windlass.features.wallet.runs.Decision;
 import io.windlass.features.wallet.saga.OpenRuns;
@@ -57,6 +58,7 @@ final class WalletDivision {
             .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN, VersionGaps.ROWS)
             .kept(Branch.ROWS, WalletDivision::hasReceiver)
             .by((state, fork) -> Holds.of(state).divide(fork), Hold.ROWS, HoldRemark.ROWS)
+            .by((state, fork) -> state.volumes.sums.retain(tenant -> fork.isHeir()), Volumes.ROWS)
             .prepared(Stripes::begin)
             .by(
                     (state, fork) -> state.heritage().divide(state, fork),

@@ -210,6 +210,8 @@ class WalletLayoutTest {
         return Map.of(
                 "CheckpointsBegun",
                 new ArchivalEvent.CheckpointsBegun(new ArchivalCommand.BeginCheckpoints()),
+                "VolumesBegun",
+                new ArchivalEvent.VolumesBegun(new ArchivalCommand.BeginVolumes()),
                 "ReversalsArchived",
                 new ArchivalEvent.ReversalsArchived(true, List.of(new Reversals.Total(3, sum))),
                 "DepartedArchived",

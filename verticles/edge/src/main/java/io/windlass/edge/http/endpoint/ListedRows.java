@@ -36,7 +36,9 @@ public final class ListedRows implements PartialWriter {
     public record Shape(String name, List<String> columns, String mediaType) {
         /** Returns the shape for a paginated list or a list of places; else empty. */
         static Optional<Shape> of(Endpoint<?> endpoint) {
-            if (!(endpoint.verb() instanceof Verb.Ask<?> ask)) {
+            boolean isRead = endpoint.verb() instanceof Verb.Ask<?>
+                    || (endpoint.verb() instanceof Verb.Run<?> && endpoint.method() == Endpoint.Method.GET);
+            if (!isRead || !(endpoint.verb() instanceof Verb.Single<?> ask)) {
                 return Optional.empty();
             }
             boolean isPaginated = columns(ask.result()).contains(CURSOR);

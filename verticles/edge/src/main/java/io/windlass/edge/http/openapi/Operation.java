@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.edge.request.KeyUse;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
+import io.windlass.kernel.endpoint.ListTotals;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
@@ -12,6 +14,7 @@ import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.partition.Freshness;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +39,11 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
     private static final String LINE_OF_RESULT =
             "A line for each line of the request, in its order; each is one of the results above.";
 
+    /** As parameters of released lists, these would change the signatures of generated clients. */
+    private static final Map<Field<?>, String> LIST_NOTES = Map.of(
+            ListSearch.FIELD, " With search=TEXT, it has only the rows in which a word begins with that text.",
+            ListTotals.FIELD, " With only=totals, it has the totals of all pages and no rows.");
+
     /** Problems of every endpoint. */
     private static final Set<Integer> ALWAYS = Set.of(400, 401, 403, 429, 500, 503);
 
@@ -55,7 +63,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         operation.put("operationId", Names.operation(endpoint)).put("summary", endpoint.summary());
         operation.put("x-windlass-number", endpoint.number());
         operation
-                .put("description", "Scope: " + scopes() + ". Grant: " + grant + "." + keyNote())
+                .put("description", "Scope: " + scopes() + ". Grant: " + grant + "." + keyNote() + listNotes())
                 .put(OpenApi.GRANT, grant);
         operation.putArray("tags").add(feature);
         parameters(operation);
@@ -69,6 +77,12 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         return KeyUse.of(endpoint).filter(use -> use.id().isEmpty()).isPresent()
                 ? " With the header " + KeyUse.HEADER + ", a retry gets the first answer, and another request 422."
                 : "";
+    }
+
+    private String listNotes() {
+        return endpoint.fields().stream()
+                .map(field -> LIST_NOTES.getOrDefault(field, ""))
+                .collect(Collectors.joining());
     }
 
     private String scopes() {
@@ -113,7 +127,8 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
     private Stream<Field<?>> parameters() {
         return endpoint.verb() instanceof Verb.Batch<?> batch
                 ? batch.item().fields().stream().filter(f -> f.place() == Field.Place.PATH)
-                : Freshness.fields(endpoint).stream().filter(f -> f.place() != Field.Place.BODY);
+                : Freshness.fields(endpoint).stream()
+                        .filter(f -> f.place() != Field.Place.BODY && !LIST_NOTES.containsKey(f));
     }
 
     private void body(ObjectNode operation) {

@@ -6,6 +6,7 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListTotals;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.RowLookup;
@@ -49,8 +50,11 @@ record ArrivalsToday(ArrivalsToday.Asked asked, long nowNanos) implements RowLoo
             int checkedIn) {}
 
     static Endpoint<Hotels> endpoint() {
-        return RecordEndpoint.get(661, "/v1/arrivals", Endpoint.Scope.READ, "Counts today's arrivals of each hotel")
-                .reads(Asked.class, Counts.class, ArrivalsToday::plan);
+        return ListTotals.of(
+                RecordEndpoint.get(661, "/v1/arrivals", Endpoint.Scope.READ, "Counts today's arrivals of each hotel")
+                        .reads(Asked.class, Counts.class, ArrivalsToday::plan),
+                "arrivals",
+                "checked_in");
     }
 
     private static Plan<Hotels> plan(Asked asked, Request request) {

@@ -4,6 +4,8 @@ import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
+import io.windlass.kernel.endpoint.ListTotals;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
@@ -31,8 +33,11 @@ record ListHotels(
             @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     static Endpoint<Hotels> endpoint() {
-        return RecordEndpoint.get(612, "/v1/hotels", Endpoint.Scope.READ, "Lists the hotels")
-                .reads(ListHotels.class, HotelList.class, (list, request) -> list);
+        return ListTotals.of(ListSearch.of(
+                RecordEndpoint.get(612, "/v1/hotels", Endpoint.Scope.READ, "Lists the hotels")
+                        .reads(ListHotels.class, HotelList.class, (list, request) -> list),
+                "hotel_id",
+                "name"));
     }
 
     @Override

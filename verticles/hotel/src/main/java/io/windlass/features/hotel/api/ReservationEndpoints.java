@@ -14,6 +14,7 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -102,11 +103,14 @@ public final class ReservationEndpoints {
     }
 
     private static Endpoint<Hotels> list() {
-        return get(627, ALL_PATH, READ, "Lists all reservations, or those of a guest")
-                .serves(
-                        ListGuestReservations.Asked.class,
-                        form -> new Verb.Ask<Hotels>(
-                                RecordEndpoint.result(ListGuestReservations.GuestReservations.class),
-                                request -> ListGuestReservations.of(form.read(request), request)));
+        return ListSearch.of(
+                get(627, ALL_PATH, READ, "Lists all reservations, or those of a guest")
+                        .serves(
+                                ListGuestReservations.Asked.class,
+                                form -> new Verb.Ask<Hotels>(
+                                        RecordEndpoint.result(ListGuestReservations.GuestReservations.class),
+                                        request -> ListGuestReservations.of(form.read(request), request))),
+                "reservation_id",
+                "guest");
     }
 }

@@ -24,6 +24,8 @@ import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.features.leaderboard.spread.SpreadWrites;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
+import io.windlass.kernel.endpoint.ListTotals;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -49,8 +51,13 @@ public final class BoardEndpoints {
     private static final String SETTINGS = LeaderboardEndpoints.PATH + "/settings";
 
     public static final List<Endpoint<Leaderboards>> ALL = List.of(
-            RecordEndpoint.get(213, "/v1/leaderboards", Endpoint.Scope.READ, "Lists the leaderboards")
-                    .reads(BoardList.class, LeaderboardResults.LEADERBOARDS, (list, request) -> Read.good(list.plan())),
+            ListTotals.of(ListSearch.of(
+                    RecordEndpoint.get(213, "/v1/leaderboards", Endpoint.Scope.READ, "Lists the leaderboards")
+                            .reads(
+                                    BoardList.class,
+                                    LeaderboardResults.LEADERBOARDS,
+                                    (list, request) -> Read.good(list.plan())),
+                    "id")),
             RecordEndpoint.get(214, SETTINGS, Endpoint.Scope.READ, "Reads the settings of a leaderboard")
                     .reads(Board.class, LeaderboardResults.LEADERBOARD, BoardEndpoints::settings),
             CONDITIONS.guard(RecordEndpoint.put(

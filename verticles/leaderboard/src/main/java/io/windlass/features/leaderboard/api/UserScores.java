@@ -59,7 +59,8 @@ final class UserScores {
                     RecordEndpoint.delete(
                             245, PATH, Endpoint.Scope.OPERATE, "Removes a user from all leaderboards and seasons"),
                     (user, request) -> erase(user)),
-            FriendRanks.ENDPOINT);
+            FriendRanks.ENDPOINT,
+            PlayerList.ENDPOINT);
 
     private UserScores() {}
 

@@ -72,7 +72,7 @@ public final class BoardIndex implements RowFollower {
     }
 
     /** The number of the leaderboard that has a season or a twin. */
-    Optional<Long> ownerOf(long season) {
+    public Optional<Long> ownerOf(long season) {
         return ofSeason(season)
                 .or(() -> ofSeason(season + 1)
                         .filter(owner -> state.numbered(owner)

@@ -57,7 +57,7 @@ public final class Leaderboards implements ChannelState {
 
     final Rows<Season> seasons;
 
-    final Rows<Score> scores;
+    public final Rows<Score> scores;
     final Rows<DecidedId> events;
     private final ByteStore bytes;
     private final LeaderboardView view;
@@ -317,7 +317,7 @@ public final class Leaderboards implements ChannelState {
     }
 
     /** Reads a string from the byte store. */
-    String text(long reference) {
+    public String text(long reference) {
         return new String(bytes.get(reference), StandardCharsets.UTF_8);
     }
 

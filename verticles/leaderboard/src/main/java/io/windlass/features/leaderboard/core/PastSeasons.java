@@ -30,7 +30,7 @@ import java.util.function.IntPredicate;
 
 /** Moves the scores of past seasons between memory and the {@link SeasonArchive}, and deletes past seasons. */
 public final class PastSeasons {
-    final SeasonArchive archive;
+    public final SeasonArchive archive;
     final SeasonSteps steps;
     final Records<Long, Grace> graces;
 

@@ -9,6 +9,7 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
 
 /** The names of players, which last through all seasons, the metadata of their scores, and the erasures of users. */
 public final class Profiles {
@@ -50,8 +51,20 @@ public final class Profiles {
 
     /** The texts of a member of the leaderboard's season. */
     public Profile of(Leaderboard row, Id128 member) {
-        Holder holder = new Holder(row.number(), row.nameKey(member));
-        return new Profile(names.find(holder).map(PlayerName::name).orElse(""), metadataOf(member));
+        return new Profile(nameOf(row, member).orElse(""), metadataOf(member));
+    }
+
+    public Optional<String> nameOf(Leaderboard row, Id128 member) {
+        return names.find(new Holder(row.number(), row.nameKey(member))).map(PlayerName::name);
+    }
+
+    public long nameCount() {
+        return names.count();
+    }
+
+    /** The committed name at a position, from 0. */
+    public PlayerName nameAt(int position) {
+        return names.at(position);
     }
 
     public void change(Leaderboard row, Player player, Profile.Change change) {

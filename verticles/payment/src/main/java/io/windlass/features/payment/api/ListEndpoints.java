@@ -2,6 +2,7 @@ package io.windlass.features.payment.api;
 
 import io.windlass.features.payment.disputes.ListDisputes;
 import io.windlass.features.payment.payouts.ListPayouts;
+import io.windlass.features.payment.queries.KeptVolume;
 import io.windlass.features.payment.queries.ListPayments;
 import io.windlass.features.payment.queries.ListWalk;
 import io.windlass.features.payment.queries.Listing;
@@ -12,6 +13,8 @@ import io.windlass.features.payment.sellers.ListSellers;
 import io.windlass.features.payment.sellers.SellerStatement;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
+import io.windlass.kernel.endpoint.ListTotals;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 
@@ -44,14 +47,17 @@ final class ListEndpoints {
                     "Lists the provider's entries, newest first",
                     ListProviderEntries.class,
                     ListProviderEntries.ProviderEntryList.class),
-            walks(
-                    761,
-                    "/v1/audit/payment-volume",
-                    "Adds up the succeeded payments since a time, by hour and currency",
-                    PaymentVolume.class,
-                    PaymentVolume.Volume.class),
-            RecordEndpoint.get(726, "/v1/sellers", Endpoint.Scope.READ, "Lists sellers by id")
-                    .reads(ListSellers.class, ListSellers.SellerList.class, (list, request) -> list));
+            RecordEndpoint.get(
+                            761,
+                            "/v1/audit/payment-volume",
+                            Endpoint.Scope.READ,
+                            "Adds up the succeeded payments since a time, by hour and currency")
+                    .reads(PaymentVolume.class, PaymentVolume.Volume.class, KeptVolume::plan),
+            ListTotals.of(ListSearch.of(
+                    RecordEndpoint.get(726, "/v1/sellers", Endpoint.Scope.READ, "Lists sellers by id")
+                            .reads(ListSellers.class, ListSellers.SellerList.class, (list, request) -> list),
+                    "seller_id",
+                    "name")));
 
     private ListEndpoints() {}
 

@@ -9,6 +9,7 @@ import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.PaymentSums;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.PayoutSchedule;
 import io.windlass.features.payment.state.Purpose;
@@ -66,6 +67,7 @@ public class SalePostings {
             entry(accounts, Purpose.of("charge", payment), order)
                     .move(provider(), Ledger.PENDING + order.sellerId(), order.amount());
         }
+        PaymentSums.of(state).succeeded(state, payment);
         state.announce(payment.id(), WebhookEvents.PAYMENT_SUCCEEDED, moment);
         state.tell(payment.id(), PaymentOutcome.News.PAID, moment);
     }

@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.PaymentAction.ActionTaken;
 import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.PaymentSums;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
@@ -26,6 +27,7 @@ public sealed interface ShopEvent extends PaymentEvent {
         public void compute(Payments state, Moment moment) {
             Payment payment = cause.made(state, moment);
             state.payments.put(payment);
+            PaymentSums.of(state).opened(state, moment);
             state.pages.put(new Payments.Page(cause.token(), cause.id()));
             state.risks.admit(payment);
             if (cause.isStripe()) {

@@ -9,6 +9,7 @@ import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.PaymentStanding;
+import io.windlass.features.payment.state.PaymentSums;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
@@ -196,6 +197,7 @@ public class ClaimPostings {
         Payment.Status status = before.isPaid() ? Payment.Status.FAILED : before.status();
         state.payments.put(payment().with(status, new Payment.Attempt(moment.timeNanos(), why, Retry.NEVER)));
         if (before.isPaid()) {
+            PaymentSums.of(state).failed(state, before);
             state.announce(id, WebhookEvents.PAYMENT_FAILED, moment);
         }
     }

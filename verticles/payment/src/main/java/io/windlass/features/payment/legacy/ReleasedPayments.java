@@ -14,6 +14,7 @@ import io.windlass.features.payment.reports.EntryEvent;
 import io.windlass.features.payment.reports.ReportEvent;
 import io.windlass.features.payment.sellers.SellerEvent;
 import io.windlass.features.payment.state.Fees;
+import io.windlass.features.payment.state.PaymentSums;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.results.ReleasedRules;
 
@@ -29,6 +30,7 @@ public final class ReleasedPayments {
                 .computing(ReportEvent.ReportsNoted.class, ReleasedEntries::replayReports)
                 .computing(SellerEvent.SellerPut.class, ReleasedSales::replayTerms)
                 .replacing(Fees.class, today -> new ReleasedFees())
+                .replacing(PaymentSums.class, today -> new ReleasedSums())
                 .replacing(ClaimPostings.class, ReleasedClaims::new)
                 .replacing(Refunds.class, ReleasedRefunds::new)
                 .replacing(SalePostings.class, ReleasedSales::new)

@@ -2,19 +2,21 @@ package io.windlass.features.payment.queries;
 
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Adds up the succeeded payments of a tenant by the hour of their creation. The limit counts payments. */
+/** Adds up the succeeded payments of a tenant by the hour of their creation. The limit counts those it reads. */
 public record PaymentVolume(
         @Tenant int tenant,
 
@@ -28,7 +30,7 @@ public record PaymentVolume(
 
     /** A page of sums. */
     public record Volume(
-            @Property("The sums of up to limit payments, newest first. The next page may add to the last of them.")
+            @Property("The sums, newest first. The next page may add to the last of them.")
             List<Hour> hours,
 
             @Pages.Next Optional<String> nextCursor)
@@ -64,8 +66,12 @@ public record PaymentVolume(
 
     @Override
     public List<Hour> items(Payments committed, Payment row) {
-        long start = row.createdAtNanos() - (row.createdAtNanos() - fromNanos) % HOUR_NANOS;
-        return List.of(new Hour(start, row.money().code(), 1, row.money().format(row.amount())));
+        return List.of(hour(row.createdAtNanos(), row.money(), 1, BigInteger.valueOf(row.amount())));
+    }
+
+    Hour hour(long timeNanos, Denomination money, long count, BigInteger units) {
+        long start = timeNanos - (timeNanos - fromNanos) % HOUR_NANOS;
+        return new Hour(start, money.code(), count, new BigDecimal(units, money.scale()).toPlainString());
     }
 
     @Override

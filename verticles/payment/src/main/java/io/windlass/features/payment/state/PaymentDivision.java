@@ -22,6 +22,7 @@ public final class PaymentDivision {
                         BalanceEntry.Booked.ROWS,
                         (state, row, fork) -> row.id().feed().equals(StripeFeed.Id.ANY)
                                 || fork.owns(Ledger.home(row.id().feed().tenant())))
+                .by((state, fork) -> state.volumes.retain(tenant -> fork.owns(Ledger.home(tenant))), PaymentSums.ROWS)
                 .byTenant(Payments.TABLES, Ledger::home)
                 .kept(Ledger.Explained.ROWS, (state, row, fork) -> state.postings.contains(row.id()));
     }

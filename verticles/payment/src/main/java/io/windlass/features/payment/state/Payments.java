@@ -13,6 +13,7 @@ import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.RecentSums;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -80,7 +81,8 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
                             Correction.Adjustment.ROWS,
                             FinishedRows.ArchivedBalance.ROWS,
                             Serials.ROWS,
-                            DelayedOrder.ROWS))
+                            DelayedOrder.ROWS,
+                            PaymentSums.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 
@@ -114,6 +116,7 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
     public final GroupIndex<SettlementItem> sandboxByTime;
     public final Reconciliations reconciliations;
     public final Risks risks;
+    public final RecentSums volumes;
     public final Serials serials;
     public final StuckRows stuck;
     public final Ledger ledger;
@@ -159,6 +162,7 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
         this.ours = SettlementItem.OURS.in(source);
         this.sandbox = SettlementItem.SANDBOX.in(source);
         this.reconciliations = new Reconciliations(source);
+        this.volumes = new RecentSums(source.rows(PaymentSums.ROWS));
         this.serials = new Serials(source);
         this.risks = new Risks(source, serials);
         this.transfers = StripeTransfer.ROWS.in(source);

@@ -4,6 +4,7 @@ import io.windlass.features.wallet.history.AccountList;
 import io.windlass.features.wallet.history.StatementRequest;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
@@ -14,12 +15,18 @@ final class HistoryEndpoints {
     private static final String PATH = ACCOUNTS + "/{account_id}";
 
     static final List<Endpoint<Wallets>> ALL = List.of(
-            RecordEndpoint.get(
-                            141, ACCOUNTS, Endpoint.Scope.READ, "Lists accounts in the order in which they were opened")
-                    .reads(
-                            AccountList.AccountsRequest.class,
-                            HistoryResults.ACCOUNTS,
-                            (asked, request) -> Read.good(new AccountList(asked))),
+            ListSearch.of(
+                    RecordEndpoint.get(
+                                    141,
+                                    ACCOUNTS,
+                                    Endpoint.Scope.READ,
+                                    "Lists accounts in the order in which they were opened")
+                            .reads(
+                                    AccountList.AccountsRequest.class,
+                                    HistoryResults.ACCOUNTS,
+                                    (asked, request) -> Read.good(new AccountList(asked, ListSearch.text(request)))),
+                    "account_id",
+                    "metadata"),
             RecordEndpoint.get(
                             142,
                             PATH + "/explain",

@@ -15,6 +15,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.ListSearch;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -59,11 +60,17 @@ final class HoldEndpoints {
                             WalletResults.HOLD,
                             List.of(Answer.Success.CREATED, Answer.Success.PENDING),
                             HoldEndpoints::place)),
-            RecordEndpoint.get(137, PATH, Endpoint.Scope.READ, "Lists the open holds, of all accounts or of one payer")
-                    .reads(
-                            HoldList.HoldsRequest.class,
-                            HistoryResults.HOLDS,
-                            (asked, request) -> Read.good(new HoldList(asked))),
+            ListSearch.of(
+                    RecordEndpoint.get(
+                                    137,
+                                    PATH,
+                                    Endpoint.Scope.READ,
+                                    "Lists the open holds, of all accounts or of one payer")
+                            .reads(
+                                    HoldList.HoldsRequest.class,
+                                    HistoryResults.HOLDS,
+                                    (asked, request) -> Read.good(new HoldList(asked))),
+                    "hold_id"),
             RecordEndpoint.get(132, ONE, Endpoint.Scope.READ, "Reads a hold")
                     .reads(
                             HoldRequest.class,

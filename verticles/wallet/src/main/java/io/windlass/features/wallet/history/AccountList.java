@@ -8,12 +8,15 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.ListSearch;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SearchText;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -31,10 +34,10 @@ import java.util.stream.LongStream;
  */
 public final class AccountList implements Plan<Wallets> {
     /** The maximum number of accounts scanned per step, to avoid stalling the partition. */
-    private static final int LOOKED_AT = 5_000;
+    private static final int LOOKED_AT = 1_000;
 
     /** The steps after which a page ends, full or not. The last step in a partition does not count. */
-    private static final int STEPS_MAX = 20;
+    private static final int STEPS_MAX = 100;
 
     /** A prefix with more accounts than these fills a page quickly without the index. */
     private static final int INDEXED_MAX = 1 << 16;
@@ -45,6 +48,7 @@ public final class AccountList implements Plan<Wallets> {
 
     private final int tenant;
     private final String prefix;
+    private final String search;
     private final int limit;
     private final long cursor;
     private final List<Document> found = new ArrayList<>();
@@ -61,7 +65,9 @@ public final class AccountList implements Plan<Wallets> {
             @Pages.Limit int limit,
             @Property(min = 1, example = "1") Optional<Long> cursor) {}
 
-    public AccountList(AccountsRequest request) {
+    /** {@code search} is the text of a {@link ListSearch}. */
+    public AccountList(AccountsRequest request, String search) {
+        this.search = search;
         this.cursor = request.cursor.orElse(1L);
         this.tenant = request.tenant;
         this.prefix = request.prefix.orElse("");
@@ -80,7 +86,9 @@ public final class AccountList implements Plan<Wallets> {
         if (partition >= partitions) {
             return Plan.done(Optional.empty());
         }
-        return Plan.read(Route.at(partition), new Look(tenant, prefix, Math.max(1, number), limit - found.size()))
+        return Plan.read(
+                        Route.at(partition),
+                        new Look(tenant, prefix, Math.max(1, number), limit - found.size(), search))
                 .then(part -> {
                     if (cursor != 1 && (cursor ^ part.next) >>> GENERATION_SHIFT != 0) {
                         return Plan.refuse(Pages.SPLIT_SINCE);
@@ -106,17 +114,23 @@ public final class AccountList implements Plan<Wallets> {
      */
     private record Part(List<Document> accounts, Map<Integer, Id128> striped, long next, boolean isFull) {}
 
-    private record Look(int tenant, String prefix, long first, int room) implements RowLookup<Wallets, Part> {
+    private record Look(
+            int tenant,
+            String prefix,
+            long first,
+            int room,
+            @Since(5) String search) implements RowLookup<Wallets, Part> {
         @Override
         public Part read(Wallets state, Moment now) {
             List<Document> accounts = new ArrayList<>();
             Map<Integer, Id128> striped = new TreeMap<>();
             long generation = (long) Lineage.generation(now.partition()) << GENERATION_SHIFT;
+            SearchText text = new SearchText(search);
             long[] numbers = candidates(state).limit(LOOKED_AT + 1).toArray();
             for (int i = 0; i < Math.min(LOOKED_AT, numbers.length); i++) {
                 long number = numbers[i];
-                Optional<WalletAccount> account =
-                        state.numbered(number).filter(one -> isWanted(one.profile(), state, now));
+                Optional<WalletAccount> account = state.numbered(number)
+                        .filter(one -> isWanted(one.profile(), state, now) && matches(one.profile(), text, state));
                 if (account.isPresent()) {
                     if (accounts.size() == room) {
                         return new Part(accounts, striped, generation | number, true);
@@ -141,6 +155,11 @@ public final class AccountList implements Plan<Wallets> {
             return indexed.map(numbers ->
                             numbers.filter(number -> number >= first).sorted().asLongStream())
                     .orElseGet(() -> LongStream.rangeClosed(first, state.accountCount()));
+        }
+
+        private static boolean matches(AccountProfile account, SearchText text, Wallets state) {
+            return text.matches(state.idOf(account))
+                    || state.metadataOf(account).texts().values().stream().anyMatch(text::matches);
         }
 
         private boolean isWanted(AccountProfile account, Wallets state, Moment now) {

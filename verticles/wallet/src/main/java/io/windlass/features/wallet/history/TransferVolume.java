@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Adds up the {@code transfer.succeeded} events of a tenant by hour and currency. It reads them from the log, so that a
- * transfer pays nothing for it; a client that names the cut of its last answer gets only what is new.
+ * Adds up the {@code transfer.succeeded} events of a tenant by hour and currency. The ledger's {@code Volumes} have
+ * the recent ones, and the log has the others. A client that names the cut of its last answer gets only what is new.
  */
 public record TransferVolume(int tenant, long fromNanos, EventCut after) implements Plan<Wallets> {
     private static final int ROUNDS_MAX = 25;

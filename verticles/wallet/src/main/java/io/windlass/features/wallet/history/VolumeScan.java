@@ -8,6 +8,7 @@ import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.RecentSums;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.math.BigInteger;
@@ -47,11 +48,23 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
                 .or(() -> new EventCursor(after, Optional.empty())
                         .refusal(state.heritage().ancestry(now)))
                 .<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(() -> new Finding.Traced<>(log -> scan(log, own)));
+                .orElseGet(() -> read(state, now, own));
     }
 
-    private Function<Wallets, Finding<Wallets>> scan(LoggedEvents<Wallets> log, Consumer<Part> own) {
-        Moment newest = log.newest();
+    /** The rows serve a reader that wants all events which they have counted. The log has the events before those. */
+    private Finding<Wallets> read(Wallets state, Moment now, Consumer<Part> own) {
+        RecentSums sums = state.volumes.sums;
+        long uncounted = Math.max(sums.since(), state.heritage().ancestry(now).publishedAfter());
+        boolean usesRows = sums.hasBegun()
+                && RecentSums.covers(fromNanos, now.timeNanos())
+                && after.sequence(now.partition()) <= uncounted;
+        List<RecentSums.Quarter> rest = usesRows ? sums.from(tenant, fromNanos) : List.of();
+        return new Finding.Traced<>(log -> scan(log, usesRows ? uncounted : now.sequence(), rest, now, own));
+    }
+
+    /** Reads the log up to the sequence {@code end}. {@code rest} has the sums from there to {@code newest}. */
+    private Function<Wallets, Finding<Wallets>> scan(
+            LoggedEvents<Wallets> log, long end, List<RecentSums.Quarter> rest, Moment newest, Consumer<Part> own) {
         IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
         Map<Slot, Tally> plain = new HashMap<>();
         List<LoggedEvents.Logged<Wallets>> others = new ArrayList<>();
@@ -59,8 +72,11 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
                 Math.max(after.sequence(newest.partition()), log.ancestry().publishedAfter());
         long first = Math.max(counted, log.until(fromNanos - 1)) + 1;
         long next = first;
-        while (next <= newest.sequence() && others.size() < ON_LOOP_MAX && next - first < EventScan.SKIPPED_MAX) {
+        while (next <= end && others.size() < ON_LOOP_MAX && next - first < EventScan.SKIPPED_MAX) {
             next = log.readOn(next, ON_LOOP_MAX - others.size(), isSkipped, logged -> {
+                if (logged.moment().sequence() > end) {
+                    return;
+                }
                 if (!(logged.event() instanceof Transferred moved)) {
                     others.add(logged);
                 } else if (moved.tenant() == tenant) {
@@ -68,7 +84,11 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
                 }
             });
         }
-        long last = next - 1;
+        boolean isComplete = next > end;
+        if (isComplete) {
+            rest.forEach(one -> add(plain, one.startNanos(), one.unit(), new Tally(one.count(), one.sum())));
+        }
+        long last = isComplete ? newest.sequence() : next - 1;
         return state -> {
             Map<Slot, Tally> all = new HashMap<>(plain);
             List<List<Movement>> movements =
@@ -84,15 +104,19 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
             List<Sum> sums = new ArrayList<>();
             all.forEach((slot, tally) ->
                     sums.add(new Sum(slot.hour, state.currency(slot.currency), tally.count, tally.amount)));
-            return Lookup.done(own, new Part(newest.partition(), last, last >= newest.sequence(), sums));
+            return Lookup.done(own, new Part(newest.partition(), last, isComplete, sums));
         };
     }
 
     private void add(Map<Slot, Tally> tallies, Moment moment, int currency, long amount) {
-        if (moment.timeNanos() >= fromNanos) {
+        add(tallies, moment.timeNanos(), currency, new Tally(1, BigInteger.valueOf(amount)));
+    }
+
+    private void add(Map<Slot, Tally> tallies, long timeNanos, int currency, Tally more) {
+        if (timeNanos >= fromNanos) {
             tallies.merge(
-                    new Slot((moment.timeNanos() - fromNanos) / HOUR_NANOS, currency),
-                    new Tally(1, BigInteger.valueOf(amount)),
+                    new Slot((timeNanos - fromNanos) / HOUR_NANOS, currency),
+                    more,
                     (one, other) -> new Tally(one.count + other.count, one.amount.add(other.amount)));
         }
     }

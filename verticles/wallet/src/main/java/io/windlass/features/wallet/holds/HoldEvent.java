@@ -174,6 +174,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public void evolve(Wallets state, Moment moment) {
             post(state, moment);
+            state.volumes.count(hold.terms().tenant(), hold.terms().currency(), amount, moment);
             Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
             List<Share> credit = cause.note().hasDetails()
                     ? List.of(Share.taken(0, paid(), Leg.HERE).with(cause.note()))

@@ -86,6 +86,9 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
     void evolve(Wallets state, int tenant, Moment moment) {
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         for (Share share : shares) {
+            if (share.gives()) {
+                state.volumes.count(tenant, share.currency(), -share.amount(), moment);
+            }
             if (share.other() != Leg.HERE) {
                 share.book(state, share.other(), tenant, moment);
             }

@@ -11,16 +11,37 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The commands that fill {@link Wallets#lists}. No client sends them. */
+/** The commands that fill {@link Wallets#lists} and start the {@code Volumes}. No client sends them. */
 public sealed interface ArchivalCommand extends WalletCommand {
     int FORMAT = 4;
 
     static Stream<Command<Wallets>> due(Wallets committed) {
         return Stream.concat(
-                committed.checkpoints().isDue() ? Stream.of(new BeginCheckpoints()) : Stream.empty(),
+                beginnings(committed),
                 Stream.concat(
                         committed.reversals().due(),
                         committed.heritage().departed().due()));
+    }
+
+    /** A cluster that writes format 4 refuses the first command, and takes the second. */
+    private static Stream<Command<Wallets>> beginnings(Wallets committed) {
+        if (committed.volumes.sums.hasBegun() || !committed.checkpoints().isDue()) {
+            return Stream.empty();
+        }
+        return committed.checkpoints().hasBegun()
+                ? Stream.of(new BeginVolumes())
+                : Stream.of(new BeginVolumes(), new BeginCheckpoints());
+    }
+
+    /** Starts the {@code Volumes} of a partition, and its {@link Checkpoints} if it has none. */
+    @Message(value = 0x0169, format = 5)
+    record BeginVolumes() implements ArchivalCommand {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return state.volumes.sums.hasBegun()
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new ArchivalEvent.VolumesBegun(this));
+        }
     }
 
     /** Starts the {@link Checkpoints} of a partition. */

@@ -19,6 +19,18 @@ public sealed interface ArchivalEvent extends DescribedEvent<Wallets> {
         }
     }
 
+    /** Later events count in the {@code Volumes}, and leave {@link Checkpoints}. */
+    @Message(value = 0x01E9, format = 5)
+    record VolumesBegun(ArchivalCommand.BeginVolumes cause) implements ArchivalEvent, RecordEvent<Wallets> {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            state.volumes.sums.begin(moment.sequence());
+            if (!state.checkpoints().hasBegun()) {
+                state.checkpoints().begin(moment.sequence());
+            }
+        }
+    }
+
     /** The reversals of some payments have left memory. */
     @Message(value = 0x01C9, format = ArchivalCommand.FORMAT)
     record ReversalsArchived(boolean isTaken, List<Reversals.Total> totals) implements ArchivalEvent {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * Past values that no event records, so that a question about the past reads a bounded part of the log. They are kept
- * from the event {@link ArchivalEvent.CheckpointsBegun} on.
+ * from the event {@link ArchivalEvent.CheckpointsBegun} or {@link ArchivalEvent.VolumesBegun} on.
  *
  * <pre>
  *   list                  entry
@@ -66,14 +66,14 @@ public final class Checkpoints {
      * release leaves it unchanged. Reads committed rows only.
      */
     boolean isDue() {
-        if (!hasBegun() && newestSeen <= dueAfter) {
+        if (newestSeen <= dueAfter) {
             newestSeen = IntStream.range(0, (int) accounts.count())
                     .mapToLong(row -> accounts.wordAt(row, AccountRow.LAST_SEQUENCE))
                     .max()
                     .orElse(0);
             dueAfter = dueAfter == 0 ? Math.max(EVENTS_MIN, newestSeen) : dueAfter;
         }
-        return !hasBegun() && newestSeen > dueAfter;
+        return newestSeen > dueAfter;
     }
 
     /** The sequence after which events have checkpoints; the highest one if none has. */

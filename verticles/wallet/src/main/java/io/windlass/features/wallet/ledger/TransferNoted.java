@@ -23,6 +23,7 @@ public record TransferNoted(NotedTransfer cause, Posting from, Posting to)
     public void evolve(Wallets state, Moment moment) {
         postings().forEach(posting -> state.post(posting, moment.sequence()));
         state.reversals().give(cause.transfer());
+        cause.transfer().countSucceeded(state, moment);
         state.decide(cause.transfer().decided(moment));
     }
 

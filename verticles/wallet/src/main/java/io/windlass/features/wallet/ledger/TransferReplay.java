@@ -102,6 +102,11 @@ public final class TransferReplay {
         for (int account = 2 * first; account < 2 * claimed; account++) {
             post(account, sequence + account / 2 - first);
         }
+        for (int i = first; i < claimed; i++) {
+            int tenant = AccountRow.tenant(accounts.word(2 * i, AccountRow.PACKED));
+            state.volumes.stage(tenant, transfers.currencies[i], transfers.amounts[i], events.timeNanos());
+        }
+        state.volumes.flush(events.timeNanos());
         return from + claimed - first;
     }
 

@@ -95,6 +95,7 @@ public record Transferred(CommandId id, int tenant, int currency, long amount, l
     public void evolve(Wallets state, Moment moment) {
         state.post(from.handle, from.posted, moment.sequence());
         state.post(to.handle, to.posted, moment.sequence());
+        state.volumes.count(tenant, currency, amount, moment);
         state.decide(new DecidedId(state.nameOf(from.handle), id.value(), moment.sequence(), bodyHash));
     }
 

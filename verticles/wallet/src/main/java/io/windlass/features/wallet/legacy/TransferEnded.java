@@ -44,6 +44,7 @@ public record TransferEnded(
         Sagas.of(state).end(cause.source(), cause.id(), cause.rejection(), moment);
         state.touch(from, moment.sequence());
         if (cause.rejection().isEmpty()) {
+            transfer.countSucceeded(state, moment);
             state.crossings().book(partition, transfer, transfer.amount(), moment);
         } else {
             state.reversals().keep(transfer);

@@ -167,6 +167,7 @@ public final class SagaReplay {
     private void settle(EncodedStep step, Id128 payer, byte[] frame, Moment moment) {
         state.crossings().runs().record(step.other, 0, step.received, -1);
         state.crossings().book(step.other, step.tenant, step.currency, step.amount, moment);
+        state.volumes.count(step.tenant, step.currency, step.amount, moment);
         long bodyHash = Transfer.bodyHash(step.tenant, step.currency, step.amount, payer, pair(frame, step.payeeAt));
         state.decide(new DecidedId(payer, pair(frame, step.transferAt + Voucher.ID_AT), moment.sequence(), bodyHash));
     }

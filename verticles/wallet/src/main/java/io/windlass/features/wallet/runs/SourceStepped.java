@@ -136,6 +136,9 @@ public record SourceStepped(
             RunTransfers.of(state).decide(source, this, moment);
             return;
         }
+        if (code == 0) {
+            state.volumes.count(voucher.tenant(), voucher.currency(), voucher.amount(), moment);
+        }
         RunTransfers.of(state).end(source, this, moment);
         long bodyHash = Transfer.bodyHash(voucher.tenant(), voucher.currency(), voucher.amount(), source, payee);
         state.decide(new DecidedId(source, voucher.id(), moment.sequence(), bodyHash));

@@ -77,6 +77,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             group.reverse(state, false);
+            group.legs().forEach(leg -> leg.transfer().countSucceeded(state, moment));
             post(state, moment);
             state.decide(group.first().decided(moment));
         }
@@ -181,6 +182,9 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             close(state, moment);
+            if (hasMoved()) {
+                group().legs().forEach(leg -> leg.transfer().countSucceeded(state, moment));
+            }
             state.decide(group().first().decided(moment));
         }
 

@@ -15,6 +15,7 @@ import io.windlass.features.wallet.WalletFixture;
 import io.windlass.features.wallet.accounts.AccountCommand.FreezeAccount;
 import io.windlass.features.wallet.accounts.AccountCommand.Target;
 import io.windlass.features.wallet.accounts.AccountCommand.UnfreezeAccount;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
@@ -74,6 +75,7 @@ class PackedModelProperties {
     @Seeds(40)
     void rowsAreThoseOfTheModel(long seed) {
         Random random = new Random(seed);
+        wallet.submit(new ArchivalCommand.BeginVolumes());
         NAMES.forEach(this::open);
         committed = new Cut(decided.copy(), wallet.logged());
         for (int i = 0; i < STEPS; i++) {
