@@ -53,6 +53,13 @@ class KafkaOracleIT {
                 .with("groups.queue.partitions=3")
                 .startReady();
         PORTS.forEach(port -> ADMINS.add(Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))));
+        for (Admin admin : ADMINS) {
+            admin.createTopics(List.of(new NewTopic(WireMember.TOPIC, 1, (short) 1)))
+                    .all()
+                    .get();
+            // Kafka starts its coordinator on demand.
+            admin.listConsumerGroupOffsets("any").all().get();
+        }
     }
 
     @AfterAll
@@ -60,6 +67,13 @@ class KafkaOracleIT {
         ADMINS.forEach(Admin::close);
         kafka.close();
         node.close();
+    }
+
+    @Seeds(3)
+    void groupsHaveTheSameMembersAndErrors(long seed) {
+        var expected = WireMember.inThread(new GroupStory(PORTS.get(0), seed)::run);
+        List<String> actual = new GroupStory(PORTS.get(1), seed).run();
+        assertIterableEquals(expected.join(), actual);
     }
 
     @Seeds(4)
