@@ -36,7 +36,7 @@ final class QueueMeters {
     QueueMeters(QueueFeature queue, MeterRegistry registry) {
         this.queue = queue;
         this.registry = registry;
-        gauge(LAG, "windlass_queue_lag_messages", "Offsets that a group has yet to commit, and redriven ones");
+        gauge(LAG, "windlass_queue_lag_messages", "Undelivered and open messages of a group");
         gauge(OLDEST, "windlass_queue_lag_seconds", "Age of the oldest message that counts as lag");
         gauge(OPEN, "windlass_queue_open_messages", "Messages that are with a member, or set aside for the next one");
         gauge(DEAD, "windlass_queue_dead_letters", "Dead letters of a consumer group");

@@ -265,7 +265,7 @@ class IdempotencyKeyIT {
     void aPollGetsItsMessagesAgainUnlessTheyAreTooLargeToKeep() {
         Client client = tenant(8);
         client.put("/v1/topics/t", "{\"partitions\":1}").expect(201);
-        String poll = "{'topics':['t'],'member':'m','wait_ms':5000}";
+        String poll = "{'topics':['t'],'member':'m','share':'messages','wait_ms':5000}";
         Random random = new Random(1);
         for (int count = 1; count <= 3; count++) {
             for (int i = 0; i < count; i++) {

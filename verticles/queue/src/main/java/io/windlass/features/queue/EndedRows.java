@@ -18,6 +18,7 @@ import io.windlass.features.queue.topics.ArchiveSentIds;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.RemoveOrphans;
+import io.windlass.features.queue.workers.ExpireMessages;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
@@ -78,6 +79,7 @@ final class EndedRows {
     }
 
     private void ofGroups() {
+        due.addAll(ExpireMessages.due(rows, rows.deliveries.open.lanes(), deadlines, ROWS_MAX / Deliveries.BATCH_MAX));
         add(rows.deliveries.byEnd.due(deadlines, ROWS_MAX), Delivery::id, ForgetLetters::new);
         add(rows.deliveries.letters.obsolete(any -> true, ROWS_MAX), id -> id, ForgetLetters::new);
         rows.readers.progress.sample(Hashes.mix(deadlines.nowNanos()), PROGRESS_SAMPLE).stream()
@@ -89,13 +91,14 @@ final class EndedRows {
                 .ifPresent(due::add);
     }
 
-    /** Closes open messages that their lane no longer has, and that no member works on. */
+    /** Closes the messages of spans that their lane no longer has, and that no member works on. */
     private Acknowledge closing(Topic topic, Progress progress) {
         int partition = progress.id().partition();
         long start = rows.lane(topic, partition).start();
         List<Receipt> gone = progress.spans().stream()
                 .filter(span -> span.from() < start)
-                .filter(span -> rows.deliveries.holder(progress, span) == 0 || deadlines.isDue(span.visibleAtNanos()))
+                .filter(span ->
+                        rows.readers.spans.holder(progress, span) == 0 || deadlines.isDue(span.visibleAtNanos()))
                 .flatMap(span -> span.offsets()
                         .mapToObj(offset -> new Receipt(topic.id().topic(), partition, offset, span.deliveries())))
                 .filter(receipt -> receipt.offset() < start)

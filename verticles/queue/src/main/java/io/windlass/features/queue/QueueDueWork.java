@@ -2,11 +2,11 @@ package io.windlass.features.queue;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.features.queue.groups.Bury;
 import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.RemoveGroup;
 import io.windlass.features.queue.groups.ReviseQueue;
+import io.windlass.features.queue.legacy.Bury;
 import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Progress;
@@ -78,6 +78,7 @@ interface QueueDueWork
     default Topics decidedState(TableSource source, Topics committed) {
         Topics decided = state(source);
         decided.readers.useSessionsOf(committed.readers);
+        decided.deliveries.open.useIndexOf(committed.deliveries.open);
         return decided;
     }
 
@@ -175,7 +176,7 @@ interface QueueDueWork
         silent.forEach((number, members) -> groups.byNumber
                 .between(number, number, 1)
                 .forEach(group -> due.add(new Leave(group.id(), members, /* isForSilence= */ true))));
-        groups.progressByDeath.due(deadlines, DUE_MAX).forEach(progress -> due.add(new Bury(progress.id())));
+        groups.spans.byDeath.due(deadlines, DUE_MAX).forEach(progress -> due.add(new Bury(progress.id())));
     }
 
     private static Command<Topics> atDeadline(ConsumerGroups groups, Group group) {

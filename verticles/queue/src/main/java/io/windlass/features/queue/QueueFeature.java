@@ -5,6 +5,8 @@ import io.windlass.features.queue.external.RemoteEndpoints;
 import io.windlass.features.queue.http.QueueEndpoints;
 import io.windlass.features.queue.http.QueueGlossary;
 import io.windlass.features.queue.kafka.KafkaBroker;
+import io.windlass.features.queue.legacy.LogSource;
+import io.windlass.features.queue.legacy.SpanRound;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Spreading;
@@ -84,7 +86,7 @@ public final class QueueFeature
         this.unpacker = unpacker;
         this.spread = Spreading.of(spreads, founded);
         this.incarnation = () -> 0;
-        this.endpoints = QueueEndpoints.all(unpacker, spread);
+        this.endpoints = QueueEndpoints.all(unpacker, spread, SpanRound.over(new LogSource(unpacker)));
     }
 
     private QueueFeature(
@@ -97,7 +99,7 @@ public final class QueueFeature
 
     /** The same endpoints over the topics of a Kafka cluster. */
     public QueueFeature backedBy(RemoteBroker kafka) {
-        return new QueueFeature(unpacker, spread, RemoteEndpoints.of(kafka, spread, endpoints), incarnation);
+        return new QueueFeature(unpacker, spread, RemoteEndpoints.of(kafka, unpacker, spread, endpoints), incarnation);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.windlass.features.queue;
 
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.Lag;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -12,6 +13,7 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Question;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,7 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
     }
 
     /** The sums of a group in a topic; {@code oldest} is the partition that lags most in time. */
-    record Sums(Topic topic, String group, long lag, long open, long dead, Optional<Progress> oldest) {
+    record Sums(Topic topic, String group, long lag, long open, long dead, Optional<Lag> oldest, boolean isPolled) {
         QueueFigure figure(Kind kind) {
             return new QueueFigure(
                     kind, Math.max(0, topic.id().tenant()), topic.id().topic(), group);
@@ -68,10 +70,9 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                     values.put(sums.figure(Kind.LAG), sums.lag);
                     values.put(sums.figure(Kind.OLDEST), Long.MAX_VALUE);
                 }
-                sums.oldest.ifPresent(progress -> {
-                    LaneIndex index = rows.indexes.from(
-                            rows.lane(progress.id().lane()).orElseThrow(), progress.oldest(), SERIES_MAX);
-                    reads.add(log -> index.walkAll(log, progress.oldest(), place -> {
+                sums.oldest.ifPresent(lag -> {
+                    LaneIndex index = rows.indexes.from(lag.lane(), lag.oldest(), SERIES_MAX);
+                    reads.add(log -> index.walkAll(log, lag.oldest(), place -> {
                         boolean hasMessages = place.isVisible() && place.bytes() > Batch.HEAD;
                         if (hasMessages) {
                             values.put(sums.figure(Kind.OLDEST), place.timeNanos());
@@ -97,12 +98,18 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                 .find(one.topic())
                 .ifPresent(topic -> readers.computeIfAbsent(topic.number(), none -> new TreeSet<>())
                         .add(one.group())));
+        Set<SpreadReaders.Reading> polledElsewhere = new HashSet<>(others);
         List<Sums> all = new ArrayList<>();
         readers.forEach((number, groups) -> rows.numbered(number).filter(filter).ifPresent(topic -> {
             List<TopicPartition> lanes = rows.lanesHere(topic).stream()
                     .filter(lane -> rows.lane(lane.id()).isPresent())
                     .toList();
-            groups.forEach(group -> all.add(sum(rows, topic, lanes, group)));
+            groups.forEach(group -> all.add(sum(
+                    rows,
+                    topic,
+                    lanes,
+                    group,
+                    polledElsewhere.contains(new SpreadReaders.Reading(topic.id(), group)))));
         }));
         return all.stream()
                 .sorted(Comparator.comparingLong(one -> -one.lag - one.dead))
@@ -110,22 +117,32 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                 .toList();
     }
 
-    private static Sums sum(Topics rows, Topic topic, List<TopicPartition> lanes, String name) {
-        Group group = rows.readers.group(new Group.Id(topic.id().tenant(), name));
-        long lag = 0;
-        long open = 0;
-        long dead = 0;
-        TreeMap<Long, Progress> byAge = new TreeMap<>();
-        for (TopicPartition lane : lanes) {
-            Progress progress = rows.readers.shown(rows.readers.progress(group, lane));
-            long behind = rows.readers.lag(progress, lane);
-            open += progress.openCount();
-            dead += rows.deliveries.letters.count(progress.id());
-            if (behind > 0) {
-                lag += behind;
-                byAge.put(rows.indexes.sequenceNear(lane, progress.oldest()), progress);
-            }
-        }
-        return new Sums(topic, name, lag, open, dead, byAge.values().stream().findFirst());
+    /** Members by HTTP will read each partition from its start, so those without an offset count for them alone. */
+    private static Sums sum(
+            Topics rows, Topic topic, List<TopicPartition> lanes, String name, boolean isPolledElsewhere) {
+        Group.Id group = new Group.Id(topic.id().tenant(), name);
+        boolean isPolled = isPolledElsewhere || isPolled(rows, group, lanes);
+        List<Lag> lags = lanes.stream()
+                .filter(lane -> isPolled || rows.readers.progress.contains(Progress.Id.of(group, lane.id())))
+                .map(lane -> Lag.of(rows, group, lane))
+                .toList();
+        return new Sums(
+                topic,
+                name,
+                lags.stream().mapToLong(Lag::messages).sum(),
+                lags.stream().mapToLong(Lag::open).sum(),
+                lanes.stream()
+                        .mapToLong(lane -> rows.deliveries.letters.count(Progress.Id.of(group, lane.id())))
+                        .sum(),
+                lags.stream()
+                        .filter(lag ->
+                                lag.messages() > 0 && lag.oldest() < lag.lane().end())
+                        .min(Comparator.comparingLong(lag -> rows.indexes.sequenceNear(lag.lane(), lag.oldest()))),
+                isPolled);
+    }
+
+    private static boolean isPolled(Topics rows, Group.Id group, List<TopicPartition> lanes) {
+        return lanes.stream().anyMatch(lane -> rows.deliveries.open.isPolled(Progress.Id.of(group, lane.id())))
+                || rows.readers.roster(rows.readers.group(group)).counts().http() > 0;
     }
 }

@@ -8,8 +8,6 @@ import io.windlass.features.queue.groups.Acknowledged;
 import io.windlass.features.queue.groups.Assign;
 import io.windlass.features.queue.groups.Assigned;
 import io.windlass.features.queue.groups.Beat;
-import io.windlass.features.queue.groups.Buried;
-import io.windlass.features.queue.groups.Bury;
 import io.windlass.features.queue.groups.DeleteLetters;
 import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.Extend;
@@ -20,13 +18,10 @@ import io.windlass.features.queue.groups.GroupRemoved;
 import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.Joined;
 import io.windlass.features.queue.groups.JoiningEnded;
-import io.windlass.features.queue.groups.KeysNoted;
-import io.windlass.features.queue.groups.Lease;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.Left;
 import io.windlass.features.queue.groups.LettersForgotten;
 import io.windlass.features.queue.groups.MemberReplaced;
-import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.groups.OffsetsForgotten;
 import io.windlass.features.queue.groups.OffsetsSet;
 import io.windlass.features.queue.groups.OpenRoster;
@@ -39,7 +34,12 @@ import io.windlass.features.queue.groups.Seen;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.features.queue.groups.StoreAssignment;
 import io.windlass.features.queue.groups.Take;
-import io.windlass.features.queue.groups.Taken;
+import io.windlass.features.queue.legacy.Buried;
+import io.windlass.features.queue.legacy.Bury;
+import io.windlass.features.queue.legacy.KeysNoted;
+import io.windlass.features.queue.legacy.Lease;
+import io.windlass.features.queue.legacy.NoteKeys;
+import io.windlass.features.queue.legacy.Taken;
 import io.windlass.features.queue.outbox.OutboxCommand;
 import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.Topics;
@@ -89,6 +89,12 @@ import io.windlass.features.queue.transactions.CoordinatorEvent;
 import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.ParticipantCommand;
 import io.windlass.features.queue.transactions.ParticipantEvent;
+import io.windlass.features.queue.workers.Claim;
+import io.windlass.features.queue.workers.ConvertSpans;
+import io.windlass.features.queue.workers.EndLeases;
+import io.windlass.features.queue.workers.ExpireMessages;
+import io.windlass.features.queue.workers.LeaseOffsets;
+import io.windlass.features.queue.workers.OpenByKey;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -132,6 +138,12 @@ final class QueueMessages {
             AcknowledgeBound.class,
             Extend.class,
             NoteKeys.class,
+            Claim.class,
+            LeaseOffsets.class,
+            EndLeases.class,
+            ExpireMessages.class,
+            ConvertSpans.class,
+            OpenByKey.class,
             CopyTopics.class,
             ConfirmCopies.class,
             AddLogs.class,
@@ -184,6 +196,11 @@ final class QueueMessages {
             OffsetsForgotten.class,
             Extended.class,
             KeysNoted.class,
+            LeaseOffsets.OffsetsLeased.class,
+            EndLeases.LeasesEnded.class,
+            ExpireMessages.MessagesExpired.class,
+            ConvertSpans.SpansConverted.class,
+            OpenByKey.OpenedByKey.class,
             MemberReplaced.class,
             TopicsCopied.class,
             CopiesConfirmed.class,

@@ -11,7 +11,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Asks a log which groups have offsets in spread topics. They also lag in the logs where they have none yet. */
+/** Asks a log which groups poll spread topics by HTTP. They also lag in the logs where they have no offset yet. */
 public record SpreadReaders() implements RowLookup<Topics, List<SpreadReaders.Reading>> {
     /** A group with an offset in a topic. */
     public record Reading(Topic.Id topic, String group) {}
@@ -31,6 +31,7 @@ public record SpreadReaders() implements RowLookup<Topics, List<SpreadReaders.Re
     @Override
     public List<Reading> read(Topics rows, Moment now) {
         return QueueFigure.largest(rows, List.of(), rows.spreads::has).stream()
+                .filter(QueueFigure.Sums::isPolled)
                 .map(sums -> new Reading(sums.topic().id(), sums.group()))
                 .toList();
     }

@@ -69,7 +69,7 @@ class EveryTableTest {
         user.queue.submit(new Verb.Intent<>(jobs.route(), new SkipOffsets(1, jobs)));
         empties("group-members roster-entries", () -> settle(Duration.ofMinutes(1)));
         empties("transactional-ids enlistments queue-producers", this::runShortOfMemory);
-        empties("reader-groups group-progress open-keys dead-letters", () -> {
+        empties("reader-groups group-progress open-keys polled-lanes key-backlogs dead-letters", () -> {
             call("DELETE /v1/groups/{group}", "group", "workers");
             settle(Duration.ZERO);
         });
@@ -109,17 +109,25 @@ class EveryTableTest {
         for (String key : List.of("dead", "open")) {
             settle(Duration.ofMinutes(5));
             send(Map.of("key", key, "message_id", key));
-            call(
-                    "POST /v1/groups/{group}/poll",
-                    "group",
-                    "workers",
-                    "member",
-                    "m",
-                    "topics",
-                    List.of("jobs"),
-                    "share",
-                    "keys");
+            poll("jobs");
         }
+        IntStream.range(0, 40).forEach(i -> send(Map.of("key", "open")));
+        poll("jobs");
+        user.queue.partitions().get(0).requestFormat = 4;
+        poll("state");
+    }
+
+    private void poll(String topic) {
+        call(
+                "POST /v1/groups/{group}/poll",
+                "group",
+                "workers",
+                "member",
+                "m",
+                "topics",
+                List.of(topic),
+                "share",
+                "keys");
     }
 
     private TransactionCoordinator.Transactor fillTransactions() {

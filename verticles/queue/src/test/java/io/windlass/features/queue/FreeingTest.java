@@ -79,6 +79,8 @@ class FreeingTest {
         return Stream.of(
                         "topics.",
                         "groups.",
+                        "workers.",
+                        "legacy.",
                         "transactions.",
                         "transactions.CoordinatorCommand$",
                         "outbox.OutboxCommand$",

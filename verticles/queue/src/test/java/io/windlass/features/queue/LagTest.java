@@ -32,12 +32,18 @@ class LagTest {
     }
 
     @Test
-    void theMetersCountTheLogsInWhichTheGroupHasNoOffset() {
+    void aPartitionWithoutAnOffsetCountsOnlyForAGroupThatPolls() {
         user.produce(FIRST, KafkaUser.batch(List.of("a=1")));
         user.produce(new Broker.NamedPartition("jobs", 1), KafkaUser.batch(List.of("b=1", "b=2")));
         commit(0);
+        assertLag(1);
+
+        user.queue.call(
+                "POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of("jobs"), "limit", 1L);
+        user.queue.call("POST /v1/groups/{group}/leave", "group", "g", "member", "m");
 
         assertEquals(3, meter());
+        assertEquals(List.of("1", "2"), values(user.queue.call("GET /v1/groups/{group}", "group", "g"), "lag"));
     }
 
     @Test

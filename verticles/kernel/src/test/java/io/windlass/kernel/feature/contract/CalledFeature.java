@@ -39,7 +39,7 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
         Read<Request> read = ReadRequest.read(0, live.shared(), found.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()
-                : Conformance.checked(found, call(found.verb(), ((Read.Good<Request>) read).value()));
+                : Conformance.checked(found, call(found.verb(), ReadRequest.of(read, live)));
     }
 
     private Answer call(Verb<S> verb, Request request) {

@@ -57,7 +57,7 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, bo
         Read<Request> read = ReadRequest.read(0, partitions.get(0).shared(), endpoint.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()
-                : Conformance.checked(endpoint, call(endpoint.verb(), good(read)));
+                : Conformance.checked(endpoint, call(endpoint.verb(), ReadRequest.of(read, partitions.get(0))));
     }
 
     private Answer call(Verb<S> verb, Request request) {

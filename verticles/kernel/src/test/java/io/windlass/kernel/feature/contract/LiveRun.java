@@ -65,6 +65,9 @@ public final class LiveRun<S> {
     /** The format of the log, which chooses the rules of a {@link ComputingFeature}. */
     public int format = Integer.MAX_VALUE;
 
+    /** The format that requests believe the cluster to write. */
+    public int requestFormat = Integer.MAX_VALUE;
+
     private Optional<S> plain = Optional.empty();
     private int plainCount;
     private int committedCount;
@@ -101,8 +104,8 @@ public final class LiveRun<S> {
         this.messages = new Messages<>(feature);
         this.tables = tables;
         this.aged = new Aged(tables.ageing());
-        this.decided = feature.state(tables.decided());
         this.committed = feature.state(new ReadOnly(tables.committed()));
+        this.decided = CommittedViewFeature.decidedStateOf(feature, tables.decided(), committed);
         this.readOnly = CommittedViewFeature.decidedStateOf(feature, new ReadOnly(tables.decided()), committed);
         GenesisFeature.genesisOf(feature, decided).forEach(this::submit);
         commitAll();

@@ -58,6 +58,11 @@ public final class ReadRequest implements Request {
         return routes;
     }
 
+    /** A request that was read well, in the format of {@code run}. */
+    static Request of(Read<Request> read, LiveRun<?> run) {
+        return ((ReadRequest) ((Read.Good<Request>) read).value()).inFormat(run.requestFormat);
+    }
+
     /** Makes it the request of a cluster that still writes {@code older}. */
     public Request inFormat(int older) {
         format = older;

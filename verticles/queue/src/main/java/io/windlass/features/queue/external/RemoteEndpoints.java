@@ -30,6 +30,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.spi.queue.RemoteBroker;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -46,12 +47,14 @@ public final class RemoteEndpoints {
     private static final int MIRROR_TENANT = -1;
 
     private final Remote remote;
+    private final Unpacker unpacker;
     private final Spreading spread;
     private final Endpoint<Topics> embedded;
 
-    private RemoteEndpoints(Remote remote, Spreading spread, Endpoint<Topics> embedded) {
+    private RemoteEndpoints(Remote remote, Unpacker unpacker, Spreading spread, Endpoint<Topics> embedded) {
         this.spread = spread;
         this.remote = remote;
+        this.unpacker = unpacker;
         this.embedded = embedded;
     }
 
@@ -70,9 +73,10 @@ public final class RemoteEndpoints {
         }
     }
 
-    public static List<Endpoint<Topics>> of(RemoteBroker broker, Spreading spread, List<Endpoint<Topics>> embedded) {
+    public static List<Endpoint<Topics>> of(
+            RemoteBroker broker, Unpacker unpacker, Spreading spread, List<Endpoint<Topics>> embedded) {
         return embedded.stream()
-                .map(one -> new RemoteEndpoints(new Remote(broker), spread, one).replacement())
+                .map(one -> new RemoteEndpoints(new Remote(broker), unpacker, spread, one).replacement())
                 .toList();
     }
 
@@ -98,7 +102,7 @@ public final class RemoteEndpoints {
             case "GET dead-letters" ->
                 runs(ReadLetters.Wanted.class, (in, page) -> in.messages().deadLetters(page));
             case "POST poll" ->
-                runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request));
+                runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request, unpacker));
             case "POST ack" ->
                 runs(GroupEndpoints.AckRequest.class, (in, ack) -> in.groups().settle(ack));
             case "POST nack" ->

@@ -2,11 +2,15 @@ package io.windlass.features.queue.external;
 
 import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.SetOffsets;
+import io.windlass.features.queue.http.ClaimRound;
 import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.GroupState;
+import io.windlass.features.queue.http.LogStore;
 import io.windlass.features.queue.http.Poll;
 import io.windlass.features.queue.http.PollRequest;
+import io.windlass.features.queue.http.PollRound;
 import io.windlass.features.queue.http.ShowGroup;
+import io.windlass.features.queue.legacy.SpanRound;
 import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
@@ -18,6 +22,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.RemoteBroker.Session;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,8 +34,10 @@ import java.util.Set;
  * so any node serves any member. Committed offsets are copied to Kafka.
  */
 record RemoteGroups(Remote remote, Logs logs) {
-    Step<Topics, Answer> poll(PollRequest request, Request client) {
-        Plan<Topics> poll = Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), client);
+    Step<Topics, Answer> poll(PollRequest request, Request client, Unpacker unpacker) {
+        PollRound.Runner rounds = ClaimRound.over(
+                new RemoteStore(remote, new LogStore(unpacker)), SpanRound.over(new RemoteSource(remote, logs)));
+        Plan<Topics> poll = Poll.plan(request, rounds, logs.spread(), client);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)
                 .refresh(topics)
@@ -76,7 +83,7 @@ record RemoteGroups(Remote remote, Logs logs) {
         List<GroupState.Share> shares = new ArrayList<>();
         for (GroupState.Share one : state.partitions()) {
             if (ends.containsKey(one.lane())) {
-                shares.add(GroupState.Share.of(one.lane(), one.committed(), ends.get(one.lane()), one.member()));
+                shares.add(one.until(ends.get(one.lane())));
             }
         }
         return Remote.done(new GroupState(state.members(), shares, state.rebalances()));

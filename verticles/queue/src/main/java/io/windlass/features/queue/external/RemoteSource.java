@@ -1,16 +1,16 @@
 package io.windlass.features.queue.external;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.features.queue.groups.NoteKeys;
-import io.windlass.features.queue.http.Handout;
-import io.windlass.features.queue.http.PollSource;
+import io.windlass.features.queue.http.PollRound;
+import io.windlass.features.queue.legacy.Handout;
+import io.windlass.features.queue.legacy.NoteKeys;
+import io.windlass.features.queue.legacy.PollSource;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
-import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -19,7 +19,6 @@ import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
-import io.windlass.kernel.spi.queue.RemoteBroker;
 import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the messages of a poll from a Kafka cluster; the group's progress is in the logs. */
+/** Reads the messages of a poll in format 4 from a Kafka cluster; the group's progress is in the logs. */
 record RemoteSource(Remote remote, Logs logs) implements PollSource {
     /**
      * The progress of a group in a lane.
@@ -42,12 +41,12 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
             @Since(4) int incarnation) {}
 
     @Override
-    public Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted) {
+    public Step<Topics, List<NoteKeys.Window>> readKeys(PollRound assignment, int log, int wanted) {
         return Plan.refuse(Remote.unsupported("share", "the order of keys"));
     }
 
     @Override
-    public Step<Topics, Answer> collect(Assignment assignment, int log, Handout handout) {
+    public Step<Topics, Answer> collect(PollRound assignment, int log, Handout handout) {
         return cursors(assignment, assignment.lanes().get(log))
                 .then(cursors -> remote.call(kafka -> {
                     offer(kafka, assignment, cursors, handout);
@@ -56,7 +55,7 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
     }
 
     @Override
-    public Step<Topics, Boolean> await(Assignment assignment, long waitNanos) {
+    public Step<Topics, Boolean> await(PollRound assignment, long waitNanos) {
         List<NamedPartition> lanes =
                 assignment.lanes().values().stream().flatMap(List::stream).toList();
         return cursors(assignment, lanes).then(cursors -> await(cursors, assignment.nowNanos(), waitNanos));
@@ -73,7 +72,7 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         return remote.pause().then(() -> look);
     }
 
-    private Step<Topics, List<Cursor>> cursors(Assignment assignment, List<NamedPartition> lanes) {
+    private Step<Topics, List<Cursor>> cursors(PollRound assignment, List<NamedPartition> lanes) {
         return logs.lookUp(
                         lanes,
                         NamedPartition::topic,
@@ -94,8 +93,9 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         @Override
         public Optional<Cursor> read(Topics rows, Moment now) {
             return rows.lane(group.id().tenant(), name)
-                    .map(lane -> rows.readers.polled(group, lane, Sharing.MESSAGES))
-                    .filter(found -> successor.isEmpty() || !rows.deliveries.isHeld(found, successor.get(), nowNanos))
+                    .map(lane -> rows.readers.spans.polled(group, lane, Sharing.MESSAGES))
+                    .filter(found ->
+                            successor.isEmpty() || !rows.readers.spans.isHeld(found, successor.get(), nowNanos))
                     .map(found ->
                             new Cursor(name, found, !rows.readers.progress.contains(found.id()), rows.incarnation()));
         }
@@ -116,11 +116,8 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         return DeliverableRange.inOrder(all);
     }
 
-    private static void offer(Session kafka, Assignment assignment, List<Cursor> cursors, Handout handout) {
+    private static void offer(Session kafka, PollRound assignment, List<Cursor> cursors, Handout handout) {
         List<DeliverableRange> reaches = reaches(kafka, cursors, assignment.nowNanos());
-        if (reaches.isEmpty() && isBlocked(kafka, cursors)) {
-            handout.noteBlocked();
-        }
         Map<NamedPartition, Long> starts = new HashMap<>(
                 kafka.offsets(reaches.stream().map(DeliverableRange::name).toList(), Broker.EARLIEST));
         List<NamedPartition> unread = cursors.stream()
@@ -139,26 +136,10 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
             if (handout.room() == 0
                     || !handout.offer(
                             reach,
-                            visitor -> visit(
+                            visitor -> RemoteStore.visit(
                                     kafka.read(reach.name(), reach.from(), reach.to(), handout.room()), visitor))) {
                 return;
             }
         }
-    }
-
-    private static boolean isBlocked(Session kafka, List<Cursor> cursors) {
-        return cursors.stream()
-                .filter(one -> one.progress.room() == 0)
-                .anyMatch(one -> one.progress.blocks(
-                        Remote.ends(kafka, List.of(one.lane)).getOrDefault(one.lane, 0L)));
-    }
-
-    private static long visit(RemoteBroker.Fetched found, MessageDecoder.Visitor visitor) {
-        for (var one : found.messages().entrySet()) {
-            if (!visitor.take(one.getKey(), one.getValue())) {
-                return one.getKey() + 1;
-            }
-        }
-        return found.next();
     }
 }

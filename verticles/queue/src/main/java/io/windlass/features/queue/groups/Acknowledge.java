@@ -33,10 +33,10 @@ public record Acknowledge(Group.Id group, List<Receipt> receipts, boolean isDone
         if (Logs.areElsewhere(state, group.tenant(), receipts.stream().map(Receipt::lane))) {
             return Outcome.answered(SharedTable.STALE);
         }
-        Group found = state.readers.group(group);
         List<Receipt> valid = receipts.stream()
                 .distinct()
-                .filter(one -> one.span(state, found).isPresent())
+                .filter(one -> one.row(state, group).isPresent()
+                        || one.span(state, group).isPresent())
                 .toList();
         Acknowledged event = new Acknowledged(this, valid);
         return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);

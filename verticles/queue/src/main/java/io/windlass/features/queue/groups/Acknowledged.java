@@ -1,13 +1,10 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Delivery;
-import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Receipt;
-import io.windlass.features.queue.state.Span;
+import io.windlass.features.queue.state.Spans;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
@@ -28,28 +25,24 @@ public record Acknowledged(Acknowledge cause, List<Receipt> valid) implements Qu
 
     @Override
     public void evolve(Topics state, Moment moment) {
-        ConsumerGroups readers = state.readers;
-        Group group = readers.group(cause.group());
         for (Receipt receipt : valid) {
-            Progress before = receipt.progress(state, group).orElseThrow();
-            long offset = receipt.offset();
-            Span span = before.open(offset, receipt.delivery()).orElseThrow();
-            Span one = span.between(offset, offset + 1);
-            boolean isDead = !cause.isDone() && span.isLast();
-            if (isDead) {
-                state.deliveries.add(before, List.of(one), cause.reason(), moment);
+            Delivery.Id id = receipt.id(state, cause.group()).orElseThrow();
+            Optional<Delivery> row = state.deliveries.open.find(id);
+            if (row.isEmpty()) {
+                settleSpan(state.readers.spans, id, receipt.delivery(), moment);
             } else if (cause.isDone()) {
-                state.deliveries.close(before.id().at(offset));
+                state.deliveries.all.remove(id);
             } else {
-                state.deliveries
-                        .open(before.id().at(offset))
-                        .map(Delivery::waiting)
-                        .ifPresent(state.deliveries.all::put);
+                state.deliveries.open.fail(row.get(), cause.delayNanos(), cause.reason(), moment);
             }
-            Optional<Span> left = cause.isDone() || isDead
-                    ? Optional.empty()
-                    : Optional.of(one.visibleAt(moment.timeNanos() + cause.delayNanos()));
-            readers.progress.put(before.replaced(offset, offset + 1, span, left));
+        }
+    }
+
+    private void settleSpan(Spans spans, Delivery.Id id, int deliveries, Moment moment) {
+        if (cause.isDone()) {
+            spans.ack(id, deliveries);
+        } else {
+            spans.nack(id, deliveries, cause.delayNanos(), cause.reason(), moment);
         }
     }
 

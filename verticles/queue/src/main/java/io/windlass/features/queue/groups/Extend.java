@@ -1,9 +1,11 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -20,14 +22,18 @@ public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNa
         if (Logs.areElsewhere(state, group.tenant(), receipts.stream().map(BoundReceipt::lane))) {
             return Outcome.answered(SharedTable.STALE);
         }
-        Group found = state.readers.group(group);
         List<Receipt> valid = BoundReceipt.current(receipts, state, group).stream()
                 .distinct()
-                .filter(one -> one.span(state, found)
-                        .filter(span -> span.visibleAtNanos() > moment.timeNanos())
-                        .isPresent())
+                .filter(one -> timeoutAtNanos(state, one) > moment.timeNanos())
                 .toList();
         Extended event = new Extended(this, valid);
         return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
+    }
+
+    private long timeoutAtNanos(Topics state, Receipt receipt) {
+        return receipt.row(state, group)
+                .map(Delivery::visibleAtNanos)
+                .or(() -> receipt.span(state, group).map(Span::visibleAtNanos))
+                .orElse(0L);
     }
 }

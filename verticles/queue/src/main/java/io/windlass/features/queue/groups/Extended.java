@@ -1,16 +1,13 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Receipt;
-import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A member has more time for messages.
@@ -21,15 +18,22 @@ import java.util.Optional;
 public record Extended(Extend cause, List<Receipt> valid) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
-        Group group = state.readers.group(cause.group());
+        long untilNanos = moment.timeNanos() + cause.visibleNanos();
         for (Receipt receipt : valid) {
-            Progress before = receipt.progress(state, group).orElseThrow();
-            long offset = receipt.offset();
-            Span span = before.open(offset, receipt.delivery()).orElseThrow();
-            Span later = span.between(offset, offset + 1)
-                    .visibleAt(Math.max(span.visibleAtNanos(), moment.timeNanos() + cause.visibleNanos()));
-            state.readers.progress.put(before.replaced(offset, offset + 1, span, Optional.of(later)));
+            Delivery.Id id = receipt.id(state, cause.group()).orElseThrow();
+            state.deliveries
+                    .open
+                    .find(id)
+                    .ifPresentOrElse(
+                            row -> state.deliveries.all.put(extended(row, untilNanos)),
+                            () -> state.readers.spans.extend(id, receipt.delivery(), untilNanos));
         }
+    }
+
+    /** A member that has left, and still works on a message, takes it back. */
+    private static Delivery extended(Delivery row, long untilNanos) {
+        Delivery.Stage stage = row.is(Delivery.Stage.DELAYED) ? Delivery.Stage.DELAYED : Delivery.Stage.OUT;
+        return row.in(stage, Math.max(row.visibleAtNanos(), untilNanos));
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class GroupCleanup {
                         : Plan.submit(log, found.get()).then(() -> drain(log, next, found)));
     }
 
-    /** Finds the nack that gives back the messages of a member. */
+    /** Finds the nack that gives back the messages of a member in format 4. */
     public record FindHeld(Group.Id group, long holder) implements RowLookup<Topics, Optional<Acknowledge>> {
         @Override
         public Optional<Acknowledge> read(Topics rows, Moment now) {
@@ -56,7 +56,7 @@ public final class GroupCleanup {
 
         private Stream<Receipt> receipts(Topics rows, Progress progress, Broker.NamedPartition lane) {
             return progress.spans().stream()
-                    .filter(span -> rows.deliveries.holder(progress, span) == holder)
+                    .filter(span -> rows.readers.spans.holder(progress, span) == holder)
                     .flatMap(span -> span.offsets()
                             .mapToObj(
                                     offset -> new Receipt(lane.topic(), lane.partition(), offset, span.deliveries())));

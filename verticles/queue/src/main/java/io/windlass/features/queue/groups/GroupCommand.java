@@ -7,7 +7,7 @@ import io.windlass.kernel.ports.memory.Holder;
 import java.util.Optional;
 
 /** A command of a consumer group, which holds the rows that it adds. */
-interface GroupCommand extends FreeingCommand {
+public interface GroupCommand extends FreeingCommand {
     Group.Id group();
 
     @Override

@@ -38,7 +38,7 @@ public record Redrive(Topic.Id topic, String reason, List<Delivery.Id> letters) 
         return left > 0;
     }
 
-    /** The number of dead letters that a group can take back in a lane. */
+    /** The number of dead letters that a group can take back in a lane at once. Only spans limit it. */
     public static int room(Topics state, Progress.Id id) {
         return state.readers.progress.find(id).map(Progress::room).orElse(0);
     }

@@ -1,18 +1,16 @@
 package io.windlass.features.queue.groups;
 
+import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Delivery;
-import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
-import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Dead letters became deliverable again, with their delivery count reset. */
 @Message(value = 0x0893, format = 2)
@@ -21,20 +19,19 @@ public record Redriven(Redrive cause, List<Delivery.Id> back) implements QueueEv
 
     @Override
     public void evolve(Topics state, Moment moment) {
-        Map<Progress.Id, Progress> changed = new LinkedHashMap<>();
+        Deliveries rows = state.deliveries;
+        List<Delivery.Id> inSpans = new ArrayList<>();
         for (Delivery.Id id : back) {
-            Progress before = state.readers.progress.find(id.progress()).orElseThrow();
-            // After a reset the message may lie ahead of the group, and then comes in its turn.
-            if (state.deliveries.isRevised() && id.offset() < before.next()) {
-                state.deliveries.all.put(state.deliveries.dead(id).orElseThrow().waiting());
+            if (!rows.open.isPolled(id.progress())) {
+                inSpans.add(id);
+            } else if (id.offset() < state.readers.progress.get(id.progress()).next()) {
+                rows.all.put(Delivery.waiting(id, rows.key(id), /* isRedriven= */ true));
             } else {
-                state.deliveries.all.remove(id);
+                // After a reset the message lies ahead of the group, and comes in its turn.
+                rows.all.remove(id);
             }
-            Progress after = before.and(Span.of(id.offset(), id.offset() + 1, true));
-            state.readers.progress.put(after);
-            changed.put(after.id(), after);
         }
-        changed.values().forEach(state.readers::advance);
+        state.readers.spans.redrive(inSpans);
     }
 
     @Override

@@ -139,7 +139,7 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
                 return Outcome.refused(wrong.get());
             }
             TopicPartition lane = state.lane(group.tenant(), offset.lane()).orElseThrow();
-            all.add(offset.over(state.readers.progress(found, lane), lane));
+            all.add(offset.over(state.readers.progress(group, lane), lane));
         }
         return Outcome.logged(new OffsetsSet(this, all));
     }

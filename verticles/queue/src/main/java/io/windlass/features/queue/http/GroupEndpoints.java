@@ -19,6 +19,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.workers.EndLeases;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
@@ -30,7 +31,6 @@ import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.spi.queue.Unpacker;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -95,12 +95,14 @@ public final class GroupEndpoints {
             @Property(value = "The member id.", example = "m1")
             String member) {
         public Step<Topics, Answer> run(Request request, int logs, Spreading spread) {
+            long holder = Delivery.holderOf(member);
             return Plan.submit(
                             Route.at(new Logs(group.tenant(), logs, spread).of(group.group())),
                             new Leave(group, List.of(member), false))
                     .map(success -> Answer.done(out -> out.text("member", member)))
-                    .transform(answer -> GroupCleanup.windUp(
-                            logs, new GroupCleanup.FindHeld(group, Delivery.holderOf(member)), answer));
+                    .transform(answer -> request.writes(5)
+                            ? GroupCleanup.windUp(logs, new EndLeases.FindLeases(group, holder), answer)
+                            : GroupCleanup.windUp(logs, new GroupCleanup.FindHeld(group, holder), answer));
         }
     }
 
@@ -170,14 +172,13 @@ public final class GroupEndpoints {
         }
     }
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
-        PollSource source = new LogSource(unpacker);
+    public static List<Endpoint<Topics>> all(PollRound.Runner polls, Spreading spread) {
         return List.of(
                 Endpoints.runs(
                         post(807, "/poll", "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
-                        (read, request) -> Poll.plan(read, source, spread.in(request), request)),
+                        (read, request) -> Poll.plan(read, polls, spread.in(request), request)),
                 settles(post(808, "/ack", "Acknowledges messages"), AckRequest.class, spread),
                 settles(
                         post(809, "/nack", "Negatively acknowledges messages, so that they are redelivered"),

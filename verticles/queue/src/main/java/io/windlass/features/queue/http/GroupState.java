@@ -35,7 +35,7 @@ public record GroupState(
             @Property(value = "The end offset, which the next new message gets.", example = "18")
             long end,
 
-            @Property(value = "The consumer lag: the number of unacknowledged messages.", example = "1")
+            @Property(value = "The consumer lag: the number of undelivered and open messages.", example = "1")
             long lag,
 
             @Property(value = "The assigned member; null if there is none.", example = "m1")
@@ -44,8 +44,9 @@ public record GroupState(
             return new Broker.NamedPartition(topic, partition);
         }
 
-        public static Share of(Broker.NamedPartition lane, long committed, long end, Optional<String> member) {
-            return new Share(lane.topic(), lane.partition(), committed, end, Math.max(0, end - committed), member);
+        /** Returns a copy with the undelivered messages up to a later end. */
+        public Share until(long laterEnd) {
+            return new Share(topic, partition, committed, laterEnd, lag + Math.max(0, laterEnd - end), member);
         }
     }
 }

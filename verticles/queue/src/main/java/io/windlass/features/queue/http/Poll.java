@@ -1,12 +1,9 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Join;
-import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Logs;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
@@ -26,8 +23,6 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,33 +34,28 @@ import java.util.stream.IntStream;
  *
  * <ol>
  *   <li>The coordinator tells the member's lanes, after a join or a heartbeat if one is due.
- *   <li>Each log with such lanes offers messages, and a {@code Lease} claims them.
- *   <li>Without messages the poll waits, and the next round begins.
+ *   <li>A {@link PollRound.Runner} waits for messages in those lanes, and leases them.
+ *   <li>Without messages, the next round begins.
  * </ol>
  */
 public final class Poll {
-    /** The interval at which a waiting poll checks for messages that have become visible again. */
-    private static final long SLICE_NANOS = 1_000_000_000L;
+    /** The interval at which a waiting poll renews its session and its lanes. */
+    private static final long SLICE_NANOS = 3_000_000_000L;
 
     /** Ends a poll whose messages other requests keep taking first. */
     private static final int ROUNDS_MAX = 1_000;
 
-    private final PollRequest request;
-    private final Request client;
-    private final PollSource source;
+    public final PollRequest request;
+    public final Request client;
+    public final int coordinator;
+
+    private final PollRound.Runner runner;
     private final Logs logs;
-    private final int coordinator;
-    private final Handout handout;
     private List<Broker.NamedPartition> own = List.of();
     private long nowNanos;
     private final long endNanos;
     private int rounds;
     private boolean hasJoined;
-    private boolean hasBeaten;
-    private boolean hasOffered;
-
-    /** The refusal of new messages for lack of memory. */
-    private Optional<Answer> obstacle = Optional.empty();
 
     /**
      * The group and the member, as the coordinator has them.
@@ -90,24 +80,23 @@ public final class Poll {
         }
     }
 
-    private Poll(PollRequest request, PollSource source, Logs logs, Request client) {
+    private Poll(PollRequest request, PollRound.Runner runner, Logs logs, Request client) {
         this.request = request;
         this.client = client;
-        this.source = source;
+        this.runner = runner;
         this.logs = logs;
         this.coordinator = logs.of(request.group().group());
-        this.handout = new Handout(request);
         this.nowNanos = client.timeNanos();
         this.endNanos = nowNanos + request.waitNanos();
     }
 
-    public static Plan<Topics> plan(PollRequest request, PollSource source, Spreading spread, Request client) {
-        return count -> new Poll(request, source, new Logs(request.group().tenant(), count, spread), client).round();
+    public static Plan<Topics> plan(PollRequest request, PollRound.Runner runner, Spreading spread, Request client) {
+        return count -> new Poll(request, runner, new Logs(request.group().tenant(), count, spread), client).round();
     }
 
     private Step<Topics, Answer> round() {
         if (++rounds > ROUNDS_MAX || client.isAbandoned()) {
-            return done();
+            return done(List.of());
         }
         nowNanos = Math.max(nowNanos, client.timeNanos());
         List<String> remote = request.sorted().stream()
@@ -145,27 +134,28 @@ public final class Poll {
             hasJoined = true;
             return Plan.submit(Route.at(coordinator), join).then(this::round);
         }
-        // Once only: the clock of this node may be ahead of the coordinator's.
-        if (!hasBeaten && PollRequest.needsHeartbeat(member.get(), nowNanos)) {
-            hasBeaten = true;
-            Beat beat = new Beat(request.group(), request.member(), -1);
-            return Plan.submit(Route.at(coordinator), beat)
-                    .recover(Poll::unlessLate)
-                    .then(this::round);
-        }
         boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
         own = isStable ? lanes(member.get(), sizes) : List.of();
+        return renew(member.get(), nowNanos)
+                .then(
+                        renewed -> run(standing.group, renewed),
+                        refusal -> refusal.isStale() ? round() : Plan.refuse(refusal));
+    }
+
+    /** Sends a heartbeat if one is due. */
+    private Step<Topics, GroupMember> renew(GroupMember member, long timeNanos) {
+        return PollRequest.needsHeartbeat(member, timeNanos)
+                ? Plan.submit(Route.at(coordinator), new Beat(request.group(), request.member(), -1))
+                        .map(success -> member.seen(timeNanos))
+                : Plan.done(member);
+    }
+
+    private Step<Topics, Answer> run(Group group, GroupMember member) {
         Map<Integer, List<Broker.NamedPartition>> lanes = logs.split(own, lane -> lane);
-        List<Integer> order = new ArrayList<>(lanes.keySet());
-        // Polls begin with different logs, so that a busy one does not starve the others.
-        Collections.rotate(order, (int) Hashes.mix(nowNanos));
         lanes.putIfAbsent(coordinator, List.of());
-        hasOffered = false;
-        handout.beginRound();
-        return collect(
-                new PollSource.Assignment(
-                        standing.group, lanes, request.share(), nowNanos, Delivery.holderOf(request.member())),
-                order.iterator());
+        PollRound round = new PollRound(group, lanes, request.share(), nowNanos, Delivery.holderOf(request.member()));
+        return runner.run(this, round, Math.max(0, Math.min(endNanos - nowNanos, SLICE_NANOS)))
+                .then(ending -> endRound(ending, member));
     }
 
     private List<Broker.NamedPartition> lanes(GroupMember member, Map<String, Integer> sizes) {
@@ -178,95 +168,24 @@ public final class Poll {
         return all;
     }
 
-    private Step<Topics, Answer> collect(PollSource.Assignment assignment, Iterator<Integer> rest) {
-        if (!rest.hasNext() || handout.room() == 0) {
-            return endRound(assignment);
+    private Step<Topics, Answer> endRound(PollRound.Ending ending, GroupMember member) {
+        if (!ending.messages().isEmpty() || (ending.idleNanos().isPresent() && nowNanos >= endNanos)) {
+            // The wait must not count as silence.
+            return renew(member, client.timeNanos()).transform(any -> done(ending.messages()));
         }
-        int log = rest.next();
-        return noteKeys(assignment, log)
-                .recover(refusal -> noteIfFull(refusal) ? Plan.done(Plan.OK) : unlessLate(refusal))
-                .then(() -> source.collect(assignment, log, handout))
-                .recover(Poll::unlessLate)
-                .then(() -> take(assignment, log))
-                .recover(Poll::unlessLate)
-                .then(taken -> client.isAbandoned() ? done() : collect(assignment, rest), this::failed);
+        nowNanos += ending.idleNanos().orElse(0);
+        return round();
     }
 
-    private Step<Topics, Answer> noteKeys(PollSource.Assignment assignment, int log) {
-        if (request.share() != Sharing.KEYS) {
-            return Plan.done(Plan.OK);
-        }
-        return source.readKeys(assignment, log, handout.room()).then(windows -> {
-            hasOffered |= !windows.isEmpty();
-            return windows.isEmpty()
-                    ? Plan.done(Plan.OK)
-                    : Plan.submit(Route.at(log), new NoteKeys(request.group(), log == coordinator, windows));
-        });
+    /** Whether a command was refused for lack of memory or disk. */
+    public static boolean isFull(Answer answer) {
+        return answer instanceof Unavailable why && why.reason() == Unavailable.Reason.STORAGE_FULL;
     }
 
-    private Step<Topics, Answer> take(PollSource.Assignment assignment, int log) {
-        Optional<QueueCommand> take = handout.take(log == coordinator ? request.member() : "", assignment);
-        if (take.isEmpty() || client.isAbandoned()) {
-            return Plan.done(Plan.OK);
-        }
-        hasOffered = true;
-        return Plan.submit(Route.at(log), take.get()).transform(answer -> {
-            if (noteIfFull(answer) && handout.dropNew()) {
-                return take(assignment, log);
-            }
-            handout.settle(answer);
-            return Plan.done(answer);
-        });
-    }
-
-    /** A group that cannot grow still gets its open messages, since finishing them frees its memory. */
-    private boolean noteIfFull(Answer answer) {
-        boolean isFull = answer instanceof Unavailable why && why.reason() == Unavailable.Reason.STORAGE_FULL;
-        if (isFull) {
-            obstacle = Optional.of(answer);
-        }
-        return isFull;
-    }
-
-    private Step<Topics, Answer> endRound(PollSource.Assignment assignment) {
-        if (!handout.messages().isEmpty()) {
-            return done();
-        }
-        if (obstacle.isPresent()) {
-            return Plan.refuse(obstacle.get());
-        }
-        if (hasOffered) {
-            return round();
-        }
-        if (nowNanos >= endNanos) {
-            return handout.isBlocked() && client.writes(5)
-                    ? Plan.refuse(QueueRejection.TOO_MANY_OPEN_MESSAGES)
-                    : done();
-        }
-        long sliceNanos = Math.min(endNanos - nowNanos, SLICE_NANOS);
-        return source.await(assignment, sliceNanos).then(hasPassed -> {
-            if (hasPassed) {
-                nowNanos += sliceNanos;
-            }
-            hasBeaten = false;
-            return round();
-        });
-    }
-
-    /** A command that came too late is no failure. */
-    private static Step<Topics, Answer> unlessLate(Answer refusal) {
-        return Plan.done(refusal.isStale() ? Plan.OK : refusal);
-    }
-
-    /** After a failure the member still gets the messages that it has taken. */
-    private Step<Topics, Answer> failed(Answer refusal) {
-        return handout.messages().isEmpty() ? Plan.refuse(refusal) : done();
-    }
-
-    private Step<Topics, Answer> done() {
+    private Step<Topics, Answer> done(List<Polled.Given> messages) {
         List<Polled.Owned> assignment = own.stream()
                 .map(lane -> new Polled.Owned(lane.topic(), lane.partition()))
                 .toList();
-        return Plan.done(Answer.done(new Polled(handout.messages(), assignment)));
+        return Plan.done(Answer.done(new Polled(messages, assignment)));
     }
 }

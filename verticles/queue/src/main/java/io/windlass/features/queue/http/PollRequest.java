@@ -65,8 +65,8 @@ public record PollRequest(
         return waitMs * NANOS_PER_MILLI;
     }
 
-    long visibleNanos() {
-        return autoAck ? 0 : visibleSeconds * NANOS_PER_SECOND;
+    public long visibleNanos() {
+        return visibleSeconds * NANOS_PER_SECOND;
     }
 
     /** The command that makes it a member; see {@link TopicSizes} for {@code sizes}. */

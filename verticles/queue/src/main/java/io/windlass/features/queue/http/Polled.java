@@ -5,13 +5,13 @@ import io.windlass.kernel.record.RecordDocument;
 import java.util.List;
 
 /** The response to a poll: the messages and the member's assignment. */
-record Polled(
+public record Polled(
         @Property("The messages.") List<Given> messages,
         @Property("The partitions assigned to the member.") List<Owned> assignment)
         implements RecordDocument {
 
     /** A message with its receipt. */
-    record Given(
+    public record Given(
             @Property(value = "Its topic.", example = "orders")
             String topic,
 
@@ -21,12 +21,7 @@ record Polled(
             int delivery,
 
             @Property(value = "Acknowledges it.", example = "orders-0-0-1", min = 1, max = ReceiptsType.CHARS_MAX)
-            String receipt) {
-        /** Returns a copy whose receipt ends in the number of its poll. */
-        Given numbered(long number) {
-            return new Given(topic, message, delivery, receipt.substring(0, receipt.lastIndexOf('.') + 1) + number);
-        }
-    }
+            String receipt) {}
 
     /** A partition of a topic. */
     record Owned(

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 public final class QueueEndpoints {
     private QueueEndpoints() {}
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread, PollRound.Runner pollsOfFormat4) {
         return Stream.of(
                         TopicEndpoints.all(unpacker, spread),
-                        GroupEndpoints.all(unpacker, spread),
+                        GroupEndpoints.all(ClaimRound.over(new LogStore(unpacker), pollsOfFormat4), spread),
                         LetterEndpoints.all(unpacker, spread))
                 .flatMap(List::stream)
                 .toList();

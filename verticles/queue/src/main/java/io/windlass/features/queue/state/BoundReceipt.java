@@ -45,7 +45,7 @@ public record BoundReceipt(Receipt receipt, int topic) {
                         || state.topics
                                 .find(new Topic.Id(group.tenant(), one.receipt.topic()))
                                 .map(found -> state.deliveries
-                                        .open(new Delivery.Id(
+                                        .alive(new Delivery.Id(
                                                 code, found.number(), one.receipt.partition(), one.receipt.offset()))
                                         .map(Delivery::receipt)
                                         .orElse(found.number()))

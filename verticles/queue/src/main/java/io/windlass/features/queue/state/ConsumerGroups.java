@@ -8,7 +8,6 @@ import io.windlass.features.queue.state.membership.Roster;
 import io.windlass.features.queue.state.membership.RosterEntries;
 import io.windlass.features.queue.state.membership.RosterEntry;
 import io.windlass.features.queue.state.membership.Sessions;
-import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.state.membership.StickyAssignor;
 import io.windlass.features.queue.state.membership.TopicSizes;
 import io.windlass.features.queue.state.topic.Topic;
@@ -21,13 +20,10 @@ import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The consumer groups, their members and their progress. */
@@ -38,15 +34,14 @@ public final class ConsumerGroups {
     public final NameIndex<Group> groupsByName;
     public final Records<GroupMember.Id, GroupMember> members;
     public final Records<Progress.Id, Progress> progress;
-    public final Records<Progress.Id, OpenKeys> openKeys;
+    public final Spans spans;
     public final SortedRecords<Group> byNumber;
     public final SortedRecords<Group> byDeadline;
     public final SortedRecords<GroupMember> membersByEnd;
     final SortedRecords<Progress> progressByGroup;
-    public final SortedRecords<Progress> progressByDeath;
     public final LongPolls<Integer, Group> arrivals = new LongPolls<>(Group::number);
 
-    public final LongPolls<Progress.Id, Progress> moves = new LongPolls<>(Progress::id);
+    public final WaitingPolls polls = new WaitingPolls();
 
     public final RosterEntries entries;
     public final LongPolls<Id128, RosterEntry> entryChanges = new LongPolls<>(RosterEntry::id);
@@ -61,17 +56,16 @@ public final class ConsumerGroups {
                 groups.namedBy(row -> row.id().tenant(), row -> row.id().group());
         this.members = GroupMember.ROWS.in(source);
         this.progress = Progress.ROWS.in(source);
-        this.openKeys = OpenKeys.ROWS.in(source);
+        this.spans = new Spans(source, progress, topics);
         this.byNumber = groups.sortedBy(Group::number);
         this.byDeadline = groups.sortedBy(group -> group.state().deadlineAtNanos());
         this.membersByEnd = members.sortedBy(GroupMember::endsAtNanos);
         this.progressByGroup = progress.sortedBy(one -> one.id().group().high());
-        this.progressByDeath = progress.sortedBy(Progress::deadAtNanos);
         this.entries = new RosterEntries(RosterEntry.ROWS.in(source));
         entries.rows().follow(sessions);
         entries.rows().follow(entryChanges);
         groups.follow(arrivals);
-        progress.follow(moves);
+        progress.follow(polls.ofProgress());
     }
 
     /** The group with this name, or a new one that is not stored yet. */
@@ -152,93 +146,23 @@ public final class ConsumerGroups {
                 : new Format4Rebalance(this, group, topics.changes(), moment.timeNanos());
     }
 
-    /** The keys of the open messages of a progress, and its backlogs. */
-    public OpenKeys keys(Progress of) {
-        return keptKeys(of).with(List.of(), of, topics.deliveries);
-    }
-
-    private OpenKeys keptKeys(Progress of) {
-        return openKeys.find(of.id())
-                .map(keys -> keys.within(
-                        topics.lane(of.id().lane()).map(TopicPartition::start).orElse(0L), of.next()))
-                .orElseGet(() -> new OpenKeys(of.id(), List.of(), List.of()));
-    }
-
-    /** Removes a progress, which must exist. */
+    /** Removes a progress, which must exist, with its open messages. */
     public void forget(Progress.Id id) {
-        closeOthers(id, LongStream.empty());
-        progress.remove(id);
-        openKeys.removeIfPresent(id);
-    }
-
-    /** Stores a progress, and removes the rows of the messages that it no longer has open. */
-    public void advance(Progress changed) {
-        Progress after = topics.deliveries.isRevised() ? changed.disjoint() : changed;
-        closeOthers(after.id(), after.offsets());
-        progress.put(after);
+        topics.deliveries.open.reset(id, 0);
+        topics.deliveries.open.forget(id);
+        spans.forget(id);
     }
 
     /** Stores a progress whose offset was set. */
     public void reset(Progress changed) {
-        if (topics.deliveries.isRevised()) {
-            openKeys.removeIfPresent(changed.id());
-        }
-        advance(changed);
+        topics.deliveries.open.reset(changed.id(), changed.next());
+        spans.reset(changed);
     }
 
-    private void closeOthers(Progress.Id id, LongStream ascending) {
-        long[] open = ascending.toArray();
-        progress.find(id)
-                .ifPresent(before -> before.offsets()
-                        .filter(offset -> Arrays.binarySearch(open, offset) < 0)
-                        .mapToObj(id::at)
-                        .forEach(topics.deliveries::close));
-    }
-
-    /** Returns a copy whose committed offset is not beyond any backlog. */
-    public Progress shown(Progress of) {
-        return of.committedUpTo(keptKeys(of).backlogs().stream()
-                .mapToLong(OpenKeys.Keyed::offset)
-                .min()
-                .orElse(Long.MAX_VALUE));
-    }
-
-    /** The offsets that a group has yet to commit, without the gaps of restores, and its redriven messages. */
-    public long lag(Progress shown, TopicPartition lane) {
-        OffsetGaps gaps = OffsetGaps.of(topics, lane);
-        long from = gaps.next(Math.max(lane.start(), shown.done()));
-        long behind = Math.max(0, lane.end() - from - gaps.countFrom(from));
-        // Kafka's consumers commit before the marker of the last transaction.
-        boolean isDone = behind == 1 && topics.indexes.isHidden(lane, from);
-        return (isDone ? 0 : behind) + shown.redriven().count();
-    }
-
-    /** The progress from which a poll goes on. A group that no longer shares by key goes back to its backlogs. */
-    public Progress polled(Group group, TopicPartition lane, Sharing share) {
-        Progress found = progress(group, lane);
-        boolean goesOn = share == Sharing.KEYS || keptKeys(found).backlogs().isEmpty();
-        return (goesOn ? found : found.from(shown(found).committed(), found.note())).disjoint();
-    }
-
-    /**
-     * The messages below {@code end} that a member may be given of one lane. By key, a range without a span has to be
-     * opened first.
-     */
-    public List<DeliverableRange> deliverable(
-            String topic, Progress of, long end, Sharing share, long holder, long nowNanos) {
-        if (share == Sharing.PARTITIONS && topics.deliveries.isHeld(of, holder, nowNanos)) {
-            return List.of();
-        }
-        List<DeliverableRange> all = DeliverableRange.of(topic, of, end, nowNanos);
-        if (share == Sharing.KEYS) {
-            OpenKeys keys = keys(of);
-            OptionalLong drained = keys.drained();
-            all.removeIf(one -> one.span().isPresent() || drained.isPresent());
-            drained.ifPresent(
-                    from -> all.add(new DeliverableRange(topic, of.id().lane(), from, of.next(), Optional.empty())));
-            all.addAll(keys.free(topic, of, nowNanos));
-        }
-        return all;
+    /** Returns a copy whose committed offset is not beyond any open message or backlog. */
+    Progress shown(Progress of, TopicPartition lane) {
+        return spans.shown(of)
+                .committedUpTo(topics.deliveries.open.lane(of.id()).commitLimit(lane.start()));
     }
 
     /** Divides the partitions of their topics among members by HTTP. */
@@ -287,10 +211,10 @@ public final class ConsumerGroups {
      * A group's progress within the retained messages of {@code lane}. A new group starts at the
      * oldest one.
      */
-    public Progress progress(Group group, TopicPartition lane) {
-        return progress.find(Progress.Id.of(group.id(), lane.id()))
+    public Progress progress(Group.Id group, TopicPartition lane) {
+        return progress.find(Progress.Id.of(group, lane.id()))
                 .map(known -> known.since(lane.start()))
-                .orElseGet(() -> Progress.at(group.id(), lane.id(), lane.start()));
+                .orElseGet(() -> Progress.at(group, lane.id(), lane.start()));
     }
 
     /** The committed offsets of a group in the topics of this log. */
@@ -301,8 +225,8 @@ public final class ConsumerGroups {
     /** The committed offset of a group in a lane, -1 if it has none. */
     public ReaderGroups.Committed committed(Group.Id id, Broker.NamedPartition lane) {
         return topics.lane(id.tenant(), lane)
-                .flatMap(found -> progress.find(Progress.Id.of(id, found.id())))
-                .map(found -> new ReaderGroups.Committed(lane, shown(found).committed(), found.note()))
+                .flatMap(found -> progress.find(Progress.Id.of(id, found.id())).map(stored -> shown(stored, found)))
+                .map(found -> new ReaderGroups.Committed(lane, found.committed(), found.note()))
                 .orElseGet(() -> new ReaderGroups.Committed(lane, -1, ""));
     }
 

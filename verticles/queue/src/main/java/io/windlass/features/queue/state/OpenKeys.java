@@ -1,11 +1,8 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.base.wire.Hashes;
-import io.windlass.features.queue.batch.Bytes;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
-import io.windlass.kernel.spi.queue.KeyedValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The hashed keys of the open messages of a {@link Progress}, for a group that shares by {@link
+ * The hashed keys, up to format 4, of the open messages of a {@link Progress}, for a group that shares by {@link
  * Sharing#KEYS}.
  *
  * @param backlogs the busy keys. Their messages from that offset on are not open but wait in the log, so that they take
@@ -34,26 +31,11 @@ public record OpenKeys(
     static final RecordTable<Progress.Id, OpenKeys> ROWS =
             RecordTable.of("open-keys", Progress.Id.class, OpenKeys.class);
 
-    /** The hash of a message without a key, which waits for no other. */
-    public static final long NO_KEY = 0;
-
     /** This much of a partition's room is for the first messages of keys. */
     private static final int RESERVED = 500;
 
     /** A key gets one part in so many of the other room. */
     private static final int SHARES = 8;
-
-    /** A message with the hash of its key. Keys with the same hash merely wait for each other. */
-    public record Keyed(long offset, long hash) {
-        public static Keyed of(long offset, KeyedValue message) {
-            return new Keyed(
-                    offset,
-                    message.key()
-                            .map(key -> Bytes.array(Bytes.of(key).buffer()))
-                            .map(key -> Hashes.hash64(key, 0, key.length) | 1)
-                            .orElse(NO_KEY));
-        }
-    }
 
     /** Returns a copy whose backlogs lie within the offsets {@code [start, next)}. */
     OpenKeys within(long start, long next) {
@@ -61,8 +43,8 @@ public record OpenKeys(
                 id,
                 keys,
                 backlogs.stream()
-                        .map(one -> new Keyed(Math.max(start, one.offset), one.hash))
-                        .filter(one -> one.offset < next)
+                        .map(one -> new Keyed(Math.max(start, one.offset()), one.hash()))
+                        .filter(one -> one.offset() < next)
                         .toList());
     }
 
@@ -70,7 +52,7 @@ public record OpenKeys(
     public OptionalLong drained() {
         Set<Long> open = new HashSet<>(byOffset().values());
         return backlogs.stream()
-                .filter(one -> !open.contains(one.hash))
+                .filter(one -> !open.contains(one.hash()))
                 .mapToLong(Keyed::offset)
                 .min();
     }
@@ -83,20 +65,21 @@ public record OpenKeys(
      */
     public OpenKeys admit(Progress progress, long from, long to, List<Keyed> messages, List<Keyed> opened) {
         Map<Long, Integer> counts = new HashMap<>();
-        keys.forEach(one -> counts.merge(one.hash, 1, Integer::sum));
+        keys.forEach(one -> counts.merge(one.hash(), 1, Integer::sum));
         Map<Long, Long> waiting = new TreeMap<>();
         Map<Long, Long> resumed = new TreeMap<>();
-        backlogs.forEach(one -> (one.offset >= from && one.offset < to ? resumed : waiting).put(one.hash, one.offset));
+        backlogs.forEach(
+                one -> (one.offset() >= from && one.offset() < to ? resumed : waiting).put(one.hash(), one.offset()));
         int spare = progress.room() - RESERVED;
         for (Keyed one : messages) {
-            if (waiting.containsKey(one.hash) || one.offset < resumed.getOrDefault(one.hash, progress.next())) {
+            if (waiting.containsKey(one.hash()) || one.offset() < resumed.getOrDefault(one.hash(), progress.next())) {
                 continue;
             }
-            int count = counts.merge(one.hash, 1, Integer::sum);
-            if (one.hash == NO_KEY || count == 1 || count * SHARES < spare - opened.size()) {
+            int count = counts.merge(one.hash(), 1, Integer::sum);
+            if (one.hash() == Keyed.NO_KEY || count == 1 || count * SHARES < spare - opened.size()) {
                 opened.add(one);
             } else {
-                waiting.put(one.hash, one.offset);
+                waiting.put(one.hash(), one.offset());
             }
         }
         if (to < progress.next()) {
@@ -110,9 +93,9 @@ public record OpenKeys(
                         .toList());
     }
 
-    private Map<Long, Long> byOffset() {
+    Map<Long, Long> byOffset() {
         Map<Long, Long> hashes = new HashMap<>();
-        keys.forEach(one -> hashes.put(one.offset, one.hash));
+        keys.forEach(one -> hashes.put(one.offset(), one.hash()));
         return hashes;
     }
 
@@ -123,7 +106,7 @@ public record OpenKeys(
     /** Returns a copy with {@code more}, and without the messages that are done. */
     public OpenKeys with(List<Keyed> more, Progress progress, Deliveries rows) {
         Map<Long, Long> hashes = byOffset();
-        more.forEach(one -> hashes.put(one.offset, one.hash));
+        more.forEach(one -> hashes.put(one.offset(), one.hash()));
         return new OpenKeys(
                 id,
                 inOrder(progress)
@@ -131,7 +114,7 @@ public record OpenKeys(
                         .distinct()
                         .mapToObj(offset ->
                                 new Keyed(offset, hashes.computeIfAbsent(offset, at -> rows.key(id.at(at)))))
-                        .filter(one -> one.hash != NO_KEY)
+                        .filter(one -> one.hash() != Keyed.NO_KEY)
                         .toList(),
                 backlogs);
     }
@@ -143,15 +126,15 @@ public record OpenKeys(
         progress.spans().stream()
                 .filter(span -> !span.isVisible(nowNanos))
                 .flatMapToLong(Span::offsets)
-                .forEach(offset -> taken.add(hashes.getOrDefault(offset, NO_KEY)));
+                .forEach(offset -> taken.add(hashes.getOrDefault(offset, Keyed.NO_KEY)));
         List<DeliverableRange> free = new ArrayList<>();
 
         for (Span span :
                 inOrder(progress).filter(one -> one.isVisible(nowNanos)).toList()) {
             long from = -1;
             for (long offset = span.from(); offset < span.to(); offset++) {
-                long hash = hashes.getOrDefault(offset, NO_KEY);
-                if (hash != NO_KEY && !taken.add(hash)) {
+                long hash = hashes.getOrDefault(offset, Keyed.NO_KEY);
+                if (hash != Keyed.NO_KEY && !taken.add(hash)) {
                     from = -1;
                     continue;
                 }

@@ -25,6 +25,7 @@ public record Orphans(
         producers.forEach(state.producers::removeIfPresent);
         letters.forEach(state.deliveries.all::removeIfPresent);
         progress.forEach(state.readers.progress::removeIfPresent);
-        progress.forEach(state.readers.openKeys::removeIfPresent);
+        progress.forEach(state.readers.spans.openKeys::removeIfPresent);
+        progress.forEach(state.deliveries.open::forget);
     }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * The progress of a group in a partition of a topic.
+ * The progress of a group in a partition of a topic. From format 5 on it is a position alone, and {@link OpenMessages}
+ * hold the committed offset back. Earlier formats have {@link Spans}:
  *
  * <pre>
  *   |  read  | open spans with acknowledged messages between them |  new ones
@@ -92,11 +93,6 @@ public record Progress(
         return (int) Math.max(0, OPEN_MAX - openCount());
     }
 
-    /** Whether new messages below {@code end} wait only because too many are open. */
-    public boolean blocks(long end) {
-        return next < end && room() == 0;
-    }
-
     public long openCount() {
         return spans.stream().mapToLong(Span::count).sum();
     }
@@ -128,7 +124,7 @@ public record Progress(
     /**
      * Returns a copy in which {@code messages}, in the order of their offsets, are open in the state of {@code like}.
      */
-    public Progress opening(List<OpenKeys.Keyed> messages, Span like) {
+    public Progress opening(List<Keyed> messages, Span like) {
         List<Span> more = new ArrayList<>(spans);
         int first = 0;
         for (int i = 0; i < messages.size(); i++) {

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Preconditions;
 import java.util.List;
 
@@ -73,13 +74,7 @@ public enum QueueRejection implements Rejection {
     /** Compaction could not tell when the message may go. */
     KEY_MISSING(1_864, 422, Retry.NEVER, "The topic is compacted: give each message a key"),
     /** The topic has a lower limit than the node. */
-    BATCH_TOO_LARGE(1_865, 413, Retry.NEVER, "The batch is larger than max.message.bytes of its topic"),
-    /** A partition has new messages, and the group has the most open ones there. */
-    TOO_MANY_OPEN_MESSAGES(
-            1_866,
-            409,
-            Retry.LATER,
-            "The consumer group has 1,000 open messages in a partition: acknowledge some, or add partitions");
+    BATCH_TOO_LARGE(1_865, 413, Retry.NEVER, "The batch is larger than max.message.bytes of its topic");
 
     private final Terms terms;
 

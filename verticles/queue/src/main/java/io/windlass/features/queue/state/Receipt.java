@@ -2,7 +2,6 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Topic;
-import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,17 +30,21 @@ public record Receipt(String topic, int partition, long offset, int delivery) {
         return topic + "-" + partition + "-" + offset + "-" + delivery;
     }
 
-    /** The progress of {@code group} in the message's partition, if any. */
-    public Optional<Progress> progress(Topics state, Group group) {
+    /** The id of the message's row in {@code group}, if its topic exists. */
+    public Optional<Delivery.Id> id(Topics state, Group.Id group) {
         return state.topics
-                .find(new Topic.Id(group.id().tenant(), topic))
-                .map(found -> Progress.Id.of(group.id(), new TopicPartition.Id(found.number(), partition)))
-                .flatMap(state.readers.progress::find);
+                .find(new Topic.Id(group.tenant(), topic))
+                .map(found -> new Delivery.Id(group.code(), found.number(), partition, offset));
     }
 
-    /** The span in which {@code group} has this delivery open, if it still has. */
-    public Optional<Span> span(Topics state, Group group) {
-        return progress(state, group).flatMap(known -> known.open(offset, delivery));
+    /** The row in which {@code group} has this delivery open, if it still has. */
+    public Optional<Delivery> row(Topics state, Group.Id group) {
+        return id(state, group).flatMap(state.deliveries.open::find).filter(row -> row.deliveries() == delivery);
+    }
+
+    /** The same in a lane with {@link Spans}. */
+    public Optional<Span> span(Topics state, Group.Id group) {
+        return id(state, group).flatMap(id -> state.readers.spans.find(id, delivery));
     }
 
     public Broker.NamedPartition lane() {

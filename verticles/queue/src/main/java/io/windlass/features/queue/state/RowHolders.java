@@ -40,6 +40,10 @@ public final class RowHolders {
             return ofGroup(progress.id());
         } else if (row instanceof OpenKeys keys) {
             return ofGroup(keys.id());
+        } else if (row instanceof PolledLane polled) {
+            return ofGroup(polled.id());
+        } else if (row instanceof Backlog backlog) {
+            return ofGroup(backlog.id().progress());
         } else if (row instanceof Delivery delivery) {
             return ofGroup(delivery.id().progress());
         }

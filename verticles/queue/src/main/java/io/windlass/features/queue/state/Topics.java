@@ -47,7 +47,7 @@ public final class Topics {
                     SendOutbox.TABLES,
                     Transactions.TABLES,
                     TimeBounds.TABLES,
-                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS, RosterEntry.ROWS))
+                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS, RosterEntry.ROWS, PolledLane.ROWS, Backlog.ROWS))
             .flatMap(List::stream)
             .toList();
 
@@ -114,6 +114,7 @@ public final class Topics {
         this.lanesByDueTime = lanes.sortedBy(TopicPartition::dueAtNanos);
         lanes.follow(arrivals);
         this.readers = new ConsumerGroups(source, this);
+        lanes.follow(readers.polls);
         this.deliveries = new Deliveries(source, this);
     }
 

@@ -297,6 +297,6 @@ public final class Transactions {
         if (group.size() == 0) {
             readers.retain(id, lane.id(), moment);
         }
-        readers.reset(readers.progress(group, lane).committing(row.offset, row.note, lane));
+        readers.reset(readers.progress(id, lane).committing(row.offset, row.note, lane));
     }
 }

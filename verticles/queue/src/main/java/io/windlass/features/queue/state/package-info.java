@@ -4,7 +4,7 @@
  * <pre>
  *   Topic --> TopicPartition --> IndexPage of BatchLocations --> events of the log
  *   Group --> GroupMember --> Assignment, from StickyAssignor or from the group's leader
- *         --> Progress in each TopicPartition --> Span of unacknowledged messages
+ *         --> Progress in each TopicPartition --> Delivery of each unacknowledged message
  * </pre>
  */
 package io.windlass.features.queue.state;

@@ -3,7 +3,6 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.batch.BatchException;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.batch.RecordBatchReader;
-import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -70,13 +69,13 @@ public final class MessageDecoder {
         return bytesLeft <= 0 || workLeft <= 0;
     }
 
-    /** Reads for a poll, from the start of {@code range} on. */
-    public long read(LaneIndex index, DeliverableRange range, Visitor visitor) {
+    /** Reads for a poll, whose refusal names the partition. */
+    public long read(LaneIndex index, String topic, long offset, Visitor visitor) {
         partition = out -> {
-            out.text("topic", range.topic());
-            out.number("partition", range.lane().partition());
+            out.text("topic", topic);
+            out.number("partition", index.lane().id().partition());
         };
-        return read(index, range.from(), visitor);
+        return read(index, offset, visitor);
     }
 
     /**

@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
-import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.membership.Group;
-import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.kernel.spi.queue.Broker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,18 +32,18 @@ class ConsumerGroupsTest {
 
     @Test
     void aMessageIsHandedOutOnceAndAgainUnlessItIsAcknowledged() {
-        String first = shop.poll("m1", "limit", 1L);
+        String first = shop.poll("m1", "share", "messages", "limit", 1L);
         assertTrue(first.contains("one") && !first.contains("two"), first);
-        String second = shop.poll("m1");
+        String second = shop.poll("m1", "share", "messages");
         assertTrue(second.contains("two") && !second.contains("one"), second);
         shop.answer("ack", "receipts", receipts(second));
         shop.pass(Duration.ofSeconds(31));
-        String third = shop.poll("m1");
+        String third = shop.poll("m1", "share", "messages");
         assertTrue(third.contains("one") && !third.contains("two"), third);
         assertTrue(shop.answer("ack", "receipts", receipts(first)).contains("expired"), first);
-        assertEquals(0, progress().committed());
+        assertEquals(0, committed());
         shop.answer("ack", "receipts", receipts(third));
-        assertEquals(2, progress().committed());
+        assertEquals(2, committed());
     }
 
     @Test
@@ -85,7 +84,7 @@ class ConsumerGroupsTest {
     @Test
     void aGroupGoesBackAndOn() {
         shop.poll("m1", "auto_ack", true);
-        assertEquals(2, progress().committed());
+        assertEquals(2, committed());
         shop.seek("earliest");
         assertTrue(shop.poll("m1").contains("one"));
         shop.seek("latest");
@@ -98,7 +97,7 @@ class ConsumerGroupsTest {
             shop.sendAll("orders", Collections.nCopies(1_000, Map.of("value", "more")));
         }
         for (int i = 0; i < 6; i++) {
-            shop.poll("m1", "limit", 1_000L);
+            shop.poll("m1", "share", "messages", "limit", 1_000L);
         }
         for (int first = 0; first < 6_000; first += 1_000) {
             List<String> even = IntStream.range(first / 2, first / 2 + 500)
@@ -106,7 +105,7 @@ class ConsumerGroupsTest {
                     .toList();
             shop.answer("ack", "receipts", even);
         }
-        assertEquals(1, progress().committed());
+        assertEquals(1, committed());
     }
 
     @Test
@@ -129,13 +128,11 @@ class ConsumerGroupsTest {
         assertTrue(polled.contains("far away"), () -> polled.substring(0, 200));
     }
 
-    private Progress progress() {
-        Group.Id group = new Group.Id(0, "shipping");
+    private long committed() {
         return shop.state()
                 .readers
-                .progress
-                .find(Progress.Id.of(group, new TopicPartition.Id(1, 0)))
-                .orElseThrow();
+                .committed(new Group.Id(0, "shipping"), new Broker.NamedPartition("orders", 0))
+                .offset();
     }
 
     private static List<String> receipts(String polled) {

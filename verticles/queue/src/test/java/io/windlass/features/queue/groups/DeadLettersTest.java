@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.legacy.Taken;
 import io.windlass.features.queue.state.Portion;
-import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.spi.queue.Broker;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +81,7 @@ class DeadLettersTest {
     void aGroupThatFormat3HasStoppedGoesOnAfterTheUpgrade() {
         Shop old = new Shop();
         old.live().fallBack(true);
+        old.live().rules = command -> command instanceof Take take ? new TakeOfFormat3(take) : command;
         old.put("orders", "max_deliveries", 1L);
         old.send("orders", "value", "poison");
         Take take = new Take(
@@ -97,6 +103,13 @@ class DeadLettersTest {
         assertTrue(old.answer("ack", "receipts", List.of("orders-0-0-1.1")).contains("\"counted\":0"));
     }
 
+    private record TakeOfFormat3(Take take) implements QueueCommand {
+        @Override
+        public Outcome<Topics> decide(Topics state, Moment moment) {
+            return Outcome.logged(new Taken(take));
+        }
+    }
+
     private void refuse(String receipt) {
         shop.poll("m1", "limit", 1L);
         shop.answer("nack", "receipts", List.of(receipt), "reason", "no paper");
@@ -112,7 +125,9 @@ class DeadLettersTest {
     }
 
     private long committed() {
-        Progress.Id id = Progress.Id.of(new Group.Id(0, "shipping"), new TopicPartition.Id(1, 0));
-        return shop.state().readers.progress.find(id).orElseThrow().committed();
+        return shop.state()
+                .readers
+                .committed(new Group.Id(0, "shipping"), new Broker.NamedPartition("orders", 0))
+                .offset();
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A group in one partition, against a model that has one state for each message. */
+/** A group in one partition, against a model that has one state for each message. Half of the runs begin in format 4. */
 class DeliveryModelTest {
     private static final Pattern GIVEN = Pattern.compile("\"offset\":(\\d+).*?\"receipt\":\"([^\"]+)\"");
     private static final Pattern OFFSET = Pattern.compile("\"offset\":(\\d+)");
@@ -38,6 +38,8 @@ class DeliveryModelTest {
         private boolean isOwed = true;
         private boolean isListed;
         private boolean isRedriven;
+        private boolean isDelayed;
+        private boolean isReturned;
         private int deliveries;
         private String holder = "";
         private String receipt = "";
@@ -45,12 +47,16 @@ class DeliveryModelTest {
         void restart(boolean owed) {
             isOwed = owed;
             isRedriven = false;
+            isDelayed = false;
+            isReturned = false;
             deliveries = 0;
             holder = "";
             receipt = "";
         }
 
         void fail() {
+            isDelayed = false;
+            isReturned = false;
             holder = "";
             if (deliveries == DELIVERIES) {
                 restart(false);
@@ -68,7 +74,9 @@ class DeliveryModelTest {
     void everyPollGivesWhatTheModelOwes(long seed) {
         Random random = new Random(seed);
         String share = List.of("partitions", "messages", "keys").get(Math.floorMod(seed, 3));
+        int upgrade = random.nextBoolean() ? 0 : random.nextInt(200);
         for (int step = 0; step < 250; step++) {
+            shop.live().requestFormat = step < upgrade ? 4 : 5;
             String member = "m" + random.nextInt(2);
             int dice = random.nextInt(20);
             if (dice < 3) {
@@ -77,7 +85,10 @@ class DeliveryModelTest {
                 poll(member, share, 1 + random.nextInt(4));
             } else if (dice < 15 && !receipts.isEmpty()) {
                 int age = random.nextInt(Math.min(receipts.size(), dice == 9 ? 99 : 4));
-                settle(List.copyOf(receipts.keySet()).get(receipts.size() - 1 - age), random.nextInt(3) == 0);
+                settle(
+                        List.copyOf(receipts.keySet()).get(receipts.size() - 1 - age),
+                        random.nextInt(3) == 0,
+                        random.nextInt(3) == 0);
             } else {
                 operate(random, member, share);
             }
@@ -135,6 +146,10 @@ class DeliveryModelTest {
                         "" + offset);
                 start = offset;
                 for (Job job : jobs.subList(0, start)) {
+                    // A deleted message holds up its key until its member is done with it.
+                    if (share.equals("keys") && !job.holder.isEmpty()) {
+                        settle(job.receipt, true, false);
+                    }
                     job.restart(false);
                     job.isListed = false;
                 }
@@ -147,7 +162,7 @@ class DeliveryModelTest {
             case 7, 8 -> leave(member);
             default -> {
                 shop.pass(Duration.ofSeconds(31));
-                jobs.forEach(Job::fail);
+                jobs.stream().filter(job -> !job.isReturned).forEach(Job::fail);
             }
         }
     }
@@ -164,11 +179,12 @@ class DeliveryModelTest {
         List<String> given = new ArrayList<>(take("m0", "keys", 10));
         given.addAll(take("m1", "keys", 10));
         assertEquals(4, given.size());
+        assertLag();
         shop.call("DELETE /v1/topics/{topic}/messages", "topic", "orders", "partition", "0", "before", "700");
         start = 700;
         jobs.subList(0, start).forEach(job -> job.restart(false));
         while (!given.isEmpty()) {
-            given.forEach(receipt -> settle(receipt, true));
+            given.forEach(receipt -> settle(receipt, true, false));
             int owed = (int) jobs.stream().takeWhile(job -> !job.isOwed).count();
             assertTrue(owed == jobs.size() || !shop.group().contains("\"lag\":0"));
             given = take("m0", "keys", 10);
@@ -186,7 +202,7 @@ class DeliveryModelTest {
     @Test
     void aBacklogIsDeliveredWhenTheGroupStopsSharingByKey() {
         send(Collections.nCopies(300, "busy"));
-        settle(take("m0", "keys", 1).get(0), true);
+        settle(take("m0", "keys", 1).get(0), true, false);
         leave("m0");
 
         poll("m0", "partitions", 1_000);
@@ -215,12 +231,16 @@ class DeliveryModelTest {
 
     private void poll(String member, String share, int limit) {
         Set<String> busy = jobs.stream()
-                .filter(job -> !job.holder.isEmpty())
+                .filter(job -> !job.holder.isEmpty() || job.isDelayed)
                 .map(job -> job.key)
                 .collect(Collectors.toCollection(HashSet::new));
         boolean isHeld = jobs.stream().anyMatch(job -> !job.holder.isEmpty() && !job.holder.equals(member));
         List<Integer> free = jobs.stream()
-                .filter(job -> job.isOwed && job.holder.isEmpty() && (!share.equals("keys") || busy.add(job.key)))
+                .takeWhile(job -> job.holder.isEmpty() || !share.equals("partitions") || !isUpgraded())
+                .filter(job -> job.isOwed
+                        && job.holder.isEmpty()
+                        && !job.isDelayed
+                        && (!share.equals("keys") || busy.add(job.key)))
                 .limit(limit)
                 .map(job -> job.offset)
                 .toList();
@@ -230,6 +250,7 @@ class DeliveryModelTest {
         boolean mustWait =
                 share.equals("partitions") && (isHeld || !shop.group().contains("\"member\":\"" + member + "\"}"));
         assertEquals(mustWait ? List.of() : free, given);
+        assertLag();
     }
 
     private List<String> take(String member, String share, long limit) {
@@ -241,16 +262,19 @@ class DeliveryModelTest {
                     job.holder = member;
                     job.receipt = one.group(2);
                     job.isListed = false;
-                    job.deliveries++;
+                    job.deliveries += job.isReturned ? 0 : 1;
+                    job.isReturned = false;
                     assertEquals(null, receipts.put(job.receipt, job), "a receipt repeats");
                     given.add(job.receipt);
                 });
         return given;
     }
 
-    private void settle(String receipt, boolean isDone) {
+    private void settle(String receipt, boolean isDone, boolean isDelayed) {
         Job job = receipts.get(receipt);
-        boolean isCounted = shop.answer(isDone ? "ack" : "nack", "receipts", List.of(receipt))
+        boolean isCounted = (isDone
+                        ? shop.answer("ack", "receipts", List.of(receipt))
+                        : shop.answer("nack", "receipts", List.of(receipt), "delay_seconds", isDelayed ? 20L : 0L))
                 .contains("\"counted\":1");
         if (job.offset >= start) {
             assertEquals(job.receipt.equals(receipt), isCounted, receipt);
@@ -259,12 +283,32 @@ class DeliveryModelTest {
             job.restart(false);
         } else if (isCounted) {
             job.fail();
+            job.isDelayed = isDelayed && job.isOwed;
         }
     }
 
     private void leave(String member) {
         shop.answer("leave", "member", member);
-        jobs.stream().filter(job -> job.holder.equals(member)).forEach(Job::fail);
+        for (Job job : jobs) {
+            if (job.holder.equals(member) && isUpgraded()) {
+                job.holder = "";
+                job.isReturned = true;
+            } else if (job.holder.equals(member)) {
+                job.fail();
+            }
+        }
+    }
+
+    private boolean isUpgraded() {
+        return shop.live().requestFormat > 4;
+    }
+
+    private void assertLag() {
+        assertTrue(
+                shop.group()
+                        .contains("\"lag\":"
+                                + jobs.stream().filter(job -> job.isOwed).count() + ","),
+                shop::group);
     }
 
     private void deleteGroup() {

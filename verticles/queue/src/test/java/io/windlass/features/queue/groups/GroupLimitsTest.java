@@ -11,33 +11,14 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.kernel.answer.Answer;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupLimitsTest {
     private static final Group.Id GROUP = new Group.Id(0, "shipping");
 
     private final Shop shop = new Shop();
-
-    @ParameterizedTest
-    @ValueSource(strings = {"partitions", "messages", "keys"})
-    void aPollIsToldWhenOpenMessagesKeepNewOnesBack(String share) {
-        shop.put("orders");
-        shop.sendAll("orders", Collections.nCopies(1_000, Map.of("value", "old")));
-        shop.poll("m1", "share", share, "limit", 1_000L);
-        assertTrue(shop.poll("m1", "share", share).contains("\"messages\":[]"));
-
-        shop.send("orders", "value", "fresh");
-        assertTrue(shop.poll("m1", "share", share).contains("too-many-open-messages"));
-
-        shop.answer("ack", "receipts", List.of("orders-0-0-1"));
-        assertTrue(shop.poll("m1", "share", share).contains("fresh"));
-    }
 
     @Test
     void subscriptionsAndAssignmentsOfAnySizeAreKeptAndFreed() {

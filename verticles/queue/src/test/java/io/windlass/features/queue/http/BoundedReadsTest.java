@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.batch.Batches;
+import io.windlass.features.queue.state.Delivery;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -58,7 +60,7 @@ class BoundedReadsTest {
         unpacker.memory().acquire(unpacker.memory().limit());
 
         assertEquals(List.of(1L), offsets(shop.read("orders", 0, "offset", "1")));
-        assertEquals(List.of(0L), offsets(shop.poll("m1")));
+        assertEquals(List.of(0L), offsets(shop.poll("m1", "auto_ack", true)));
         unpacker.memory().release(unpacker.memory().limit());
     }
 
@@ -76,12 +78,19 @@ class BoundedReadsTest {
         shop.send("orders", "value", "small");
         shop.store("orders", Batches.gzipped(Batches.of(1, 3_000_000, 0), 1));
 
-        assertEquals(List.of(0L), offsets(shop.poll("m1")));
+        assertEquals(List.of(0L), offsets(shop.poll("m1", "auto_ack", true)));
         for (String refusal : List.of(shop.poll("m1"), shop.read("orders", 0, "offset", "1"))) {
             assertTrue(refusal.contains("message-too-large"), refusal);
             assertEquals(List.of(1L), offsets(refusal));
         }
         assertEquals("message-too-large {\"topic\":\"orders\",\"partition\":0,\"offset\":1}", shop.poll("m1"));
+        assertEquals(
+                0,
+                shop.state()
+                        .deliveries
+                        .all
+                        .get(new Delivery.Id(new Group.Id(0, "shipping").code(), 1, 0, 1))
+                        .attempts());
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members by HTTP that share the messages of one partition. */
 class WorkersTest {
@@ -101,9 +104,65 @@ class WorkersTest {
                 shop.answer("extend", "receipts", List.of(given.get("a1")), "visible_seconds", 60L));
         shop.pass(Duration.ofSeconds(59));
         assertEquals("DONE {\"counted\":0,\"expired\":1}", shop.answer("extend", "receipts", List.of(given.get("a2"))));
-        assertEquals(Set.of("a2"), poll("m1").keySet());
+        assertEquals(Set.of(), poll("m1").keySet());
         shop.pass(Duration.ofSeconds(1));
-        assertEquals(Set.of("a1"), poll("m1").keySet());
+        assertEquals(Set.of("a1", "a2"), poll("m1").keySet());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partitions", "messages", "keys"})
+    void jobsInBackOffHoldUpNoOthers(String share) {
+        for (int first = 0; first < 3_000; first += 1_000) {
+            shop.sendAll(
+                    "orders",
+                    IntStream.range(first, first + 1_000)
+                            .mapToObj(i -> Map.<String, Object>of("key", "k" + i, "value", "v" + i))
+                            .toList());
+            List<String> receipts =
+                    List.copyOf(poll("m1", "share", share, "limit", 1_000L).values());
+            shop.answer("nack", "receipts", receipts, "delay_seconds", 3_600L);
+        }
+        send("a1");
+
+        assertEquals(Set.of("a1"), poll("m1", "share", share, "auto_ack", true).keySet());
+        assertTrue(shop.group().contains("\"committed\":0,\"end\":3001,\"lag\":3000"), shop.group());
+    }
+
+    @Test
+    void aMemberThatHasLeftCanStillExtendAndAcknowledge() {
+        shop.put("orders", "max_deliveries", 1L);
+        send("a1", "b1", "c1");
+        Map<String, String> given = poll("m1", "share", "messages");
+        shop.answer("leave", "member", "m1");
+
+        shop.answer("ack", "receipts", List.of(given.get("a1")));
+        shop.answer("extend", "receipts", List.of(given.get("b1")));
+
+        assertEquals(Set.of("c1"), poll("m2", "share", "messages").keySet());
+        assertEquals("DONE {\"counted\":0,\"expired\":1}", shop.answer("ack", "receipts", List.of(given.get("c1"))));
+    }
+
+    @Test
+    void openMessagesKeepTheOrderOfTheirKeysWhenTheGroupBeginsToShareByKey() {
+        send("a1", "a2", "b1");
+        poll("m1");
+        shop.answer("leave", "member", "m1");
+        send("b2");
+
+        assertEquals(Set.of("a1", "b1"), poll("m2", "share", "keys").keySet());
+        assertEquals(Set.of(), poll("m2", "share", "keys").keySet());
+    }
+
+    @Test
+    void aPurgeFreesTheBacklogOfABusyKey() {
+        shop.sendAll("orders", Collections.nCopies(50, Map.of("key", "busy")));
+        poll("m1", "share", "keys");
+        assertEquals(1, shop.state().deliveries.open.backlogs.count());
+
+        shop.call("DELETE /v1/topics/{topic}/messages", "topic", "orders");
+        shop.tick(1);
+
+        assertEquals(0, shop.state().deliveries.open.backlogs.count());
     }
 
     @Test

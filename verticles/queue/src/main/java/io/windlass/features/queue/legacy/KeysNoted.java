@@ -1,6 +1,7 @@
-package io.windlass.features.queue.groups;
+package io.windlass.features.queue.legacy;
 
 import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.Keyed;
 import io.windlass.features.queue.state.OpenKeys;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
@@ -22,15 +23,15 @@ public record KeysNoted(NoteKeys cause) implements QueueEvent {
             if (!cause.isCoordinator()) {
                 readers.retain(cause.group(), window.lane(), moment);
             }
-            Progress progress = readers.progress(
-                    readers.group(cause.group()), state.lane(window.lane()).orElseThrow());
-            OpenKeys keys = readers.keys(progress);
-            List<OpenKeys.Keyed> opened = window.messages();
+            Progress progress =
+                    readers.progress(cause.group(), state.lane(window.lane()).orElseThrow());
+            OpenKeys keys = readers.spans.keys(progress);
+            List<Keyed> opened = window.messages();
             if (state.deliveries.isRevised()) {
                 progress = progress.disjoint();
                 opened = new ArrayList<>();
                 keys = keys.admit(progress, window.from(), window.to(), window.messages(), opened);
-                for (OpenKeys.Keyed one : window.messages()) {
+                for (Keyed one : window.messages()) {
                     // A dead letter that comes again after a reset is waiting.
                     if (one.offset() >= progress.next()) {
                         state.deliveries.all.removeIfPresent(progress.id().at(one.offset()));
@@ -39,8 +40,8 @@ public record KeysNoted(NoteKeys cause) implements QueueEvent {
             }
             progress = progress.opening(opened, Span.of(0, 0, false))
                     .given(Math.max(progress.next(), window.to()), Optional.empty());
-            readers.advance(progress);
-            readers.openKeys.put(keys.with(opened, progress, state.deliveries));
+            readers.spans.advance(progress);
+            readers.spans.openKeys.put(keys.with(opened, progress, state.deliveries));
         }
     }
 }

@@ -1,5 +1,6 @@
-package io.windlass.features.queue.groups;
+package io.windlass.features.queue.legacy;
 
+import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Span;
@@ -15,7 +16,11 @@ public record Buried(Bury cause, List<Span> dead) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         Progress before = state.readers.progress.find(cause.id()).orElseThrow();
-        state.deliveries.add(before, dead, moment);
+        for (Span span : dead) {
+            span.offsets()
+                    .forEach(offset ->
+                            state.deliveries.bury(before, offset, span.deliveries(), Deliveries.SILENCE, moment));
+        }
         state.readers.progress.put(before.without(dead));
     }
 

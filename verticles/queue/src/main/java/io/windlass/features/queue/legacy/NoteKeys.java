@@ -1,6 +1,7 @@
-package io.windlass.features.queue.groups;
+package io.windlass.features.queue.legacy;
 
-import io.windlass.features.queue.state.OpenKeys;
+import io.windlass.features.queue.groups.GroupCommand;
+import io.windlass.features.queue.state.Keyed;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
@@ -22,7 +23,7 @@ import java.util.OptionalLong;
 @Message(value = 0x0835, format = 3)
 public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windows) implements GroupCommand, AddsRows {
     /** The offsets {@code [from, to)} of a lane. Those without a message count as done. */
-    public record Window(TopicPartition.Id lane, long from, long to, List<OpenKeys.Keyed> messages) {}
+    public record Window(TopicPartition.Id lane, long from, long to, List<Keyed> messages) {}
 
     /** Without a reserve, a group goes on only in the partitions that it has read before. */
     @Override
@@ -30,7 +31,8 @@ public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windo
         return hasReserve
                 || (state.deliveries.areFew()
                         && windows.stream()
-                                .allMatch(one -> state.readers.openKeys.contains(Progress.Id.of(group, one.lane))));
+                                .allMatch(
+                                        one -> state.readers.spans.openKeys.contains(Progress.Id.of(group, one.lane))));
     }
 
     @Override
@@ -43,11 +45,12 @@ public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windo
     private boolean isNext(Topics state, Window window) {
         return state.lane(window.lane)
                 .filter(lane -> !lane.keeping().isDeleted())
-                .map(lane -> state.readers.progress(state.readers.group(group), lane))
+                .map(lane -> state.readers.progress(group, lane))
+                .filter(progress -> !state.deliveries.open.isPolled(progress.id()))
                 .filter(progress -> progress.next() == window.from
                         ? progress.disjoint().room() >= window.messages.size()
                         : window.to <= progress.next()
-                                && state.readers.keys(progress).drained().equals(OptionalLong.of(window.from)))
+                                && state.readers.spans.keys(progress).drained().equals(OptionalLong.of(window.from)))
                 .isPresent();
     }
 }

@@ -1,6 +1,6 @@
-package io.windlass.features.queue.http;
+package io.windlass.features.queue.legacy;
 
-import io.windlass.features.queue.groups.NoteKeys;
+import io.windlass.features.queue.http.PollRound;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
@@ -29,22 +29,22 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads the messages of a poll from the logs. */
-record LogSource(Unpacker unpacker) implements PollSource {
+public record LogSource(Unpacker unpacker) implements PollSource {
     /** The batches in memory that a poll looks at in one reach. */
     private static final int BATCHES_MAX = 4_096;
 
     @Override
-    public Step<Topics, Answer> collect(Assignment assignment, int log, Handout handout) {
+    public Step<Topics, Answer> collect(PollRound assignment, int log, Handout handout) {
         return Plan.ask(Route.at(log), new Collect(unpacker, assignment, log, handout.left()).into(handout::receive));
     }
 
     @Override
-    public Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted) {
+    public Step<Topics, List<NoteKeys.Window>> readKeys(PollRound assignment, int log, int wanted) {
         return Plan.find(Route.at(log), new ReadKeys(unpacker, assignment, log, wanted))
                 .map(windows -> windows.orElse(List.of()));
     }
 
-    private record Collect(Unpacker unpacker, Assignment assignment, int log, Handout.Left left)
+    private record Collect(Unpacker unpacker, PollRound assignment, int log, Handout.Left left)
             implements Lookup<Topics, Handout.Offer> {
         @Override
         public Finding<Topics> ask(Topics rows, Moment now, Consumer<Handout.Offer> found) {
@@ -55,22 +55,9 @@ record LogSource(Unpacker unpacker) implements PollSource {
             all.removeIf(
                     one -> assignment.sharing() == Sharing.KEYS && one.span().isEmpty());
             Handout handout = new Handout(left);
-            if (all.isEmpty() && isBlocked(rows)) {
-                handout.noteBlocked();
-                return Lookup.done(found, handout.offered());
-            }
             // The oldest message comes first, so that a busy lane does not starve the others.
             all.sort(DeliverableRange.BY_DUE_TIME.thenComparingLong(one -> arrival(rows, one)));
             return new LogSource(unpacker).read(rows, DeliverableRange.inOrder(all), handout, found);
-        }
-
-        private boolean isBlocked(Topics rows) {
-            Group group = assignment.group();
-            return assignment.lanes().get(log).stream()
-                    .flatMap(name -> rows.lane(group.id().tenant(), name).stream())
-                    .anyMatch(lane -> rows.readers
-                            .polled(group, lane, assignment.sharing())
-                            .blocks(rows.stableEnd(lane)));
         }
     }
 
@@ -79,7 +66,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
     }
 
     /** The messages that the member may be given in one log. */
-    static List<DeliverableRange> reaches(Topics rows, Assignment assignment, int log, Moment now) {
+    static List<DeliverableRange> reaches(Topics rows, PollRound assignment, int log, Moment now) {
         long time = Math.max(assignment.nowNanos(), now.timeNanos());
         List<DeliverableRange> all = new ArrayList<>();
         for (Broker.NamedPartition name : assignment.lanes().get(log)) {
@@ -87,8 +74,8 @@ record LogSource(Unpacker unpacker) implements PollSource {
             if (lane.isPresent()
                     && !rows.transactions.isUnstable(
                             Progress.Id.of(assignment.group().id(), lane.get().id()))) {
-                Progress progress = rows.readers.polled(assignment.group(), lane.get(), assignment.sharing());
-                all.addAll(rows.readers.deliverable(
+                Progress progress = rows.readers.spans.polled(assignment.group(), lane.get(), assignment.sharing());
+                all.addAll(rows.readers.spans.deliverable(
                         name.topic(),
                         progress,
                         rows.stableEnd(lane.get()),
@@ -120,7 +107,13 @@ record LogSource(Unpacker unpacker) implements PollSource {
         }
         return MessageDecoder.trace(unpacker, Handout.BYTES_WANTED, reader -> {
             for (var one : indexes.entrySet()) {
-                if (!handout.offer(one.getKey(), visitor -> reader.read(one.getValue(), one.getKey(), visitor))) {
+                if (!handout.offer(
+                        one.getKey(),
+                        visitor -> reader.read(
+                                one.getValue(),
+                                one.getKey().topic(),
+                                one.getKey().from(),
+                                visitor))) {
                     break;
                 }
             }
@@ -129,14 +122,14 @@ record LogSource(Unpacker unpacker) implements PollSource {
     }
 
     @Override
-    public Step<Topics, Boolean> await(Assignment assignment, long waitNanos) {
+    public Step<Topics, Boolean> await(PollRound assignment, long waitNanos) {
         Map<Integer, Wait> waits = new TreeMap<>();
         assignment.lanes().keySet().forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
         return Plan.readEach(waits).map(Map::isEmpty);
     }
 
     /** Waits in one log for a message, or for a rebalance of the group. */
-    private record Wait(Assignment assignment, int log, long waitNanos) implements Lookup<Topics, Boolean> {
+    private record Wait(PollRound assignment, int log, long waitNanos) implements Lookup<Topics, Boolean> {
         @Override
         public boolean mayWait() {
             return true;
@@ -156,7 +149,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
                     .toList();
             Finding.News rebalance = rows.readers.arrivals.in(List.of(group.number()));
             // An acknowledgement can free the next message of a key, or make room for new ones.
-            Finding.News move = rows.readers.moves.in(
+            Finding.News move = rows.readers.spans.moves.in(
                     lanes.stream().map(lane -> Progress.Id.of(group.id(), lane)).toList());
             return new Finding.Awaited<>(rows.arrivals.in(lanes).or(rebalance).or(move), waitNanos, Logs.DONE);
         }

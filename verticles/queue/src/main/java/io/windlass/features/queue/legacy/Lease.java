@@ -1,14 +1,16 @@
-package io.windlass.features.queue.groups;
+package io.windlass.features.queue.legacy;
 
+import io.windlass.features.queue.groups.Take;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.OpenKeys;
+import io.windlass.features.queue.state.Keyed;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Span;
+import io.windlass.features.queue.state.Spans;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
@@ -32,7 +34,7 @@ import java.util.Optional;
  * @param nowNanos the time by which the poll found them visible
  */
 @Message(value = 0x0823, format = 4)
-public record Lease(Take take, List<List<OpenKeys.Keyed>> messages, Sharing share, long holder, long nowNanos)
+public record Lease(Take take, List<List<Keyed>> messages, Sharing share, long holder, long nowNanos)
         implements FreeingCommand {
     /** The member of the answer with the number for the receipts. */
     public static final String RECEIPT = "receipt";
@@ -63,13 +65,15 @@ public record Lease(Take take, List<List<OpenKeys.Keyed>> messages, Sharing shar
         Map<TopicPartition, List<DeliverableRange>> free = new HashMap<>();
         boolean isFree = (take.member().isEmpty() || take.isAssigned(state, group))
                 && take.portions().stream()
+                        .noneMatch(one -> state.deliveries.open.isPolled(Progress.Id.of(take.group(), one.lane())))
+                && take.portions().stream()
                         .allMatch(portion -> portion.find(state, take.group()).stream()
                                 .flatMap(lane -> free
                                         .computeIfAbsent(
                                                 lane,
-                                                none -> state.readers.deliverable(
+                                                none -> state.readers.spans.deliverable(
                                                         portion.topic(),
-                                                        state.readers.polled(group, lane, share),
+                                                        state.readers.spans.polled(group, lane, share),
                                                         Long.MAX_VALUE,
                                                         share,
                                                         holder,
@@ -91,15 +95,16 @@ public record Lease(Take take, List<List<OpenKeys.Keyed>> messages, Sharing shar
             for (int i = 0; i < take.portions().size(); i++) {
                 Portion portion = take.portions().get(i);
                 Progress before = changed.computeIfAbsent(
-                        take.enter(state, portion, moment), lane -> state.readers.polled(group, lane, cause.share));
+                        take.enter(state, portion, moment),
+                        lane -> state.readers.spans.polled(group, lane, cause.share));
                 Progress after = before.taken(portion, Optional.empty());
-                List<OpenKeys.Keyed> messages = cause.messages.get(i);
-                Optional<Span> out = take.span(state, before, portion, moment);
+                List<Keyed> messages = cause.messages.get(i);
+                Optional<Span> out = Taken.span(state, take, before, portion, moment);
                 int receipt = state.deliveries.receipt();
-                for (OpenKeys.Keyed one : messages) {
+                for (Keyed one : messages) {
                     Delivery.Id id = before.id().at(one.offset());
                     if (out.isPresent()) {
-                        state.deliveries.all.put(Delivery.open(id, one.hash(), receipt, cause.holder));
+                        state.deliveries.all.put(Spans.row(id, one.hash(), receipt, cause.holder));
                     } else {
                         state.deliveries.all.removeIfPresent(id);
                     }
@@ -108,7 +113,7 @@ public record Lease(Take take, List<List<OpenKeys.Keyed>> messages, Sharing shar
                         state.lane(portion.lane()).orElseThrow(),
                         out.map(span -> after.opening(messages, span)).orElse(after));
             }
-            changed.values().forEach(cause.share == Sharing.KEYS ? state.readers::advance : state.readers::reset);
+            changed.values().forEach(cause.share == Sharing.KEYS ? state.readers.spans::advance : state.readers::reset);
         }
 
         @Override

@@ -1,10 +1,13 @@
-package io.windlass.features.queue.http;
+package io.windlass.features.queue.legacy;
 
-import io.windlass.features.queue.groups.Lease;
 import io.windlass.features.queue.groups.Take;
+import io.windlass.features.queue.http.PollRequest;
+import io.windlass.features.queue.http.PollRound;
+import io.windlass.features.queue.http.Polled;
+import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.DeliverableRange;
-import io.windlass.features.queue.state.OpenKeys;
+import io.windlass.features.queue.state.Keyed;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Receipt;
@@ -31,11 +34,10 @@ public final class Handout {
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
     private final List<Portion> portions = new ArrayList<>();
-    private final List<List<OpenKeys.Keyed>> keys = new ArrayList<>();
+    private final List<List<Keyed>> keys = new ArrayList<>();
     private int keptBytes;
     private int offeredBytes;
     private int incarnation;
-    private boolean isBlocked;
 
     Handout(PollRequest request) {
         this(new Left(request, /* isBound= */ true, request.limit(), 0, /* isLeased= */ true));
@@ -62,8 +64,7 @@ public final class Handout {
             List<Polled.Given> messages,
             List<Portion> portions,
             int bytes,
-            @Since(4) List<List<OpenKeys.Keyed>> keys,
-            @Since(5) boolean isBlocked) {}
+            @Since(4) List<List<Keyed>> keys) {}
 
     /** Binds the receipts of further offers to the incarnation of their log. */
     public void bind(int number) {
@@ -75,7 +76,7 @@ public final class Handout {
     }
 
     Offer offered() {
-        return new Offer(offered, portions, offeredBytes, keys, isBlocked);
+        return new Offer(offered, portions, offeredBytes, keys);
     }
 
     void receive(Offer offer) {
@@ -83,20 +84,6 @@ public final class Handout {
         portions.addAll(offer.portions);
         keys.addAll(offer.keys);
         offeredBytes += offer.bytes;
-        isBlocked |= offer.isBlocked;
-    }
-
-    void beginRound() {
-        isBlocked = false;
-    }
-
-    /** Notes that a lane has new messages which the group has no room to open. */
-    public void noteBlocked() {
-        isBlocked = true;
-    }
-
-    boolean isBlocked() {
-        return isBlocked;
     }
 
     /** Leaves only redeliveries in the offer; false if it had nothing else. */
@@ -136,14 +123,14 @@ public final class Handout {
      * @return whether the whole reach is offered, and there is room for the next
      */
     public boolean offer(DeliverableRange reach, ToLongFunction<MessageDecoder.Visitor> reading) {
-        List<OpenKeys.Keyed> found = new ArrayList<>();
+        List<Keyed> found = new ArrayList<>();
         long[] end = {reach.to()};
         long reached = reading.applyAsLong((offset, content) -> {
             if (offset >= reach.to()) {
                 end[0] = Math.min(end[0], offset);
                 return false;
             }
-            found.add(OpenKeys.Keyed.of(offset, content));
+            found.add(Keyed.of(offset, content));
             add(reach, offset, content);
             return room() > 0 && offset + 1 < reach.to();
         });
@@ -153,7 +140,7 @@ public final class Handout {
     }
 
     /** Adds the offsets of {@code reach} below {@code end} to the offer. Those without a message count as done. */
-    public void cover(DeliverableRange reach, long end, List<OpenKeys.Keyed> messages) {
+    public void cover(DeliverableRange reach, long end, List<Keyed> messages) {
         if (end > reach.from()) {
             portions.add(reach.until(Math.min(reach.to(), end)));
             keys.add(messages);
@@ -172,8 +159,12 @@ public final class Handout {
     }
 
     /** The command that takes the offered messages; empty if there are none. */
-    Optional<QueueCommand> take(String member, PollSource.Assignment by) {
-        Take take = new Take(request.group(), member, List.copyOf(portions), isGap() ? 0 : request.visibleNanos());
+    Optional<QueueCommand> take(String member, PollRound by) {
+        Take take = new Take(
+                request.group(),
+                member,
+                List.copyOf(portions),
+                isGap() || request.autoAck() ? 0 : request.visibleNanos());
         return portions.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Lease(take, List.copyOf(keys), by.sharing(), by.holder(), by.nowNanos()));
@@ -183,7 +174,7 @@ public final class Handout {
     void settle(Answer answer) {
         if (answer instanceof Answer.Accepted) {
             long number = AnswerNumbers.of(answer, Lease.RECEIPT);
-            offered.replaceAll(one -> one.numbered(number));
+            offered.replaceAll(one -> numbered(one, number));
             kept.addAll(offered);
             keptBytes += offeredBytes;
         }
@@ -191,5 +182,11 @@ public final class Handout {
         portions.clear();
         keys.clear();
         offeredBytes = 0;
+    }
+
+    /** Returns a copy whose receipt ends in the number of its poll. */
+    private static Polled.Given numbered(Polled.Given one, long number) {
+        String start = one.receipt().substring(0, one.receipt().lastIndexOf('.') + 1);
+        return new Polled.Given(one.topic(), one.message(), one.delivery(), start + number);
     }
 }

@@ -1,8 +1,8 @@
-package io.windlass.features.queue.http;
+package io.windlass.features.queue.legacy;
 
-import io.windlass.features.queue.groups.NoteKeys;
+import io.windlass.features.queue.http.PollRound;
 import io.windlass.features.queue.state.DeliverableRange;
-import io.windlass.features.queue.state.OpenKeys;
+import io.windlass.features.queue.state.Keyed;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * Reads the keys of a group's new messages in one log, unless {@code wanted} messages are free
  * already.
  */
-record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, int wanted)
+record ReadKeys(Unpacker unpacker, PollRound assignment, int log, int wanted)
         implements Lookup<Topics, List<NoteKeys.Window>> {
     private static final int MESSAGES_MAX = 1_000;
     private static final int LANES_MAX = 64;
@@ -56,7 +56,7 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
 
     private Fresh fresh(Topics rows, DeliverableRange range) {
         TopicPartition lane = rows.lane(range.lane()).orElseThrow();
-        Progress progress = rows.readers.polled(assignment.group(), lane, assignment.sharing());
+        Progress progress = rows.readers.spans.polled(assignment.group(), lane, assignment.sharing());
         int room = range.from() < progress.next() ? MESSAGES_MAX : progress.room();
         return new Fresh(range, rows.indexes.from(lane, range.from(), room), room);
     }
@@ -67,10 +67,10 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
         for (int i = 0; i < all.size() && left > 0; i++) {
             DeliverableRange range = all.get(i).range;
             int room = Math.min(left, all.get(i).room);
-            List<OpenKeys.Keyed> keys = new ArrayList<>();
+            List<Keyed> keys = new ArrayList<>();
             MessageDecoder.Visitor note = (offset, message) ->
-                    offset < range.to() && keys.add(OpenKeys.Keyed.of(offset, message)) && keys.size() < room;
-            long to = Math.min(range.to(), reader.read(all.get(i).index, range, note));
+                    offset < range.to() && keys.add(Keyed.of(offset, message)) && keys.size() < room;
+            long to = Math.min(range.to(), reader.read(all.get(i).index, range.topic(), range.from(), note));
             if (to > range.from()) {
                 windows.add(new NoteKeys.Window(range.lane(), range.from(), to, keys));
             }

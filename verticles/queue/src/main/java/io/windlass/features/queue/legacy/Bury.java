@@ -1,4 +1,4 @@
-package io.windlass.features.queue.groups;
+package io.windlass.features.queue.legacy;
 
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Progress;

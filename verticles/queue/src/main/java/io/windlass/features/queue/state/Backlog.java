@@ -1,0 +1,16 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.kernel.record.RecordTable;
+
+/**
+ * The messages of a busy key that a group has passed over. They are not open but wait in the log, and take no memory.
+ *
+ * @param from they lie between this offset and {@link Progress#next}
+ * @param count their number, or more if some were deleted or format 4 has passed over them
+ */
+public record Backlog(Id id, long from, long count) {
+    static final RecordTable<Id, Backlog> ROWS = RecordTable.of("key-backlogs", Id.class, Backlog.class);
+
+    /** Identifies a backlog by the hash of its key. */
+    public record Id(Progress.Id progress, long key) {}
+}

@@ -1,0 +1,175 @@
+package io.windlass.features.queue.state;
+
+import io.windlass.kernel.record.RecordFollower;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.TableSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The open messages and backlogs of all groups, with an {@link OpenLane} for each lane that has any. */
+public final class OpenMessages {
+    /** An entry and its nodes in four trees. */
+    private static final int ENTRY_BYTES = 208;
+
+    private static final int LANE_BYTES = 1_100;
+
+    public final Records<Backlog.Id, Backlog> backlogs;
+
+    private final Records<Progress.Id, PolledLane> polled;
+    private final Records<Delivery.Id, Delivery> rows;
+    private final Topics topics;
+    private Map<Progress.Id, OpenLane> lanes = new LinkedHashMap<>();
+
+    OpenMessages(TableSource source, Records<Delivery.Id, Delivery> rows, Topics topics) {
+        this.rows = rows;
+        this.topics = topics;
+        this.backlogs = Backlog.ROWS.in(source);
+        this.polled = PolledLane.ROWS.in(source);
+        rows.follow(new Indexer<>() {
+            @Override
+            void set(Delivery row, boolean isPresent) {
+                if (row.stage().isPresent()) {
+                    change(row.id().progress(), isPresent, lane -> lane.set(row, isPresent));
+                }
+            }
+
+            @Override
+            public long memoryBytes() {
+                return super.memoryBytes() + (long) lanes.size() * LANE_BYTES;
+            }
+        });
+        backlogs.follow(new Indexer<>() {
+            @Override
+            void set(Backlog row, boolean isPresent) {
+                change(row.id().progress(), isPresent, lane -> lane.set(row, isPresent));
+            }
+        });
+    }
+
+    /** Lets decided rows use the index of the committed ones, which lacks the {@link #uncommitted} changes. */
+    public void useIndexOf(OpenMessages committed) {
+        lanes = committed.lanes;
+    }
+
+    public OpenLane lane(Progress.Id id) {
+        OpenLane found = lanes.get(id);
+        return found == null ? new OpenLane(id) : found;
+    }
+
+    public Stream<OpenLane> lanes() {
+        return lanes.values().stream();
+    }
+
+    /** The offsets of a lane whose rows have changes that are not committed. */
+    public LongStream uncommitted(Progress.Id id) {
+        return uncommitted(rows, id.at(0));
+    }
+
+    /** The last words of the uncommitted keys that begin as {@code sample} does. */
+    private static <K> LongStream uncommitted(Records<K, ?> table, K sample) {
+        Key like = table.table().key(sample);
+        return table.rows().uncommitted().stream()
+                .filter(key ->
+                        key.first() == like.first() && key.second() == like.second() && key.third() == like.third())
+                .mapToLong(Key::fourth);
+    }
+
+    public Optional<Delivery> find(Delivery.Id id) {
+        return rows.find(id).filter(row -> row.stage().isPresent());
+    }
+
+    /** See {@link PolledLane}. */
+    public boolean isPolled(Progress.Id id) {
+        return polled.contains(id);
+    }
+
+    /** Stores the progress of a poll, with {@code next} as its first new offset. */
+    public void advance(Progress progress, long next) {
+        topics.readers.progress.put(progress.given(next, Optional.empty()));
+        if (!isPolled(progress.id())) {
+            polled.put(new PolledLane(progress.id()));
+        }
+    }
+
+    /** Ends an attempt that has failed. The message comes again after the delay, or becomes a dead letter. */
+    public void fail(Delivery row, long delayNanos, String reason, Moment moment) {
+        if (row.isLast()) {
+            Progress progress = topics.readers.progress.get(row.id().progress());
+            topics.deliveries.bury(progress, row.id().offset(), row.deliveries(), reason, moment);
+        } else if (delayNanos > 0) {
+            rows.put(row.in(Delivery.Stage.DELAYED, moment.timeNanos() + delayNanos));
+        } else {
+            rows.put(row.in(Delivery.Stage.WAITING, 0));
+        }
+    }
+
+    /** Closes the messages of a lane whose group goes on at {@code next}. Redriven ones before that stay open. */
+    void reset(Progress.Id id, long next) {
+        if (!isPolled(id)) {
+            return;
+        }
+        for (long offset : union(lane(id).before(Long.MAX_VALUE), uncommitted(id))) {
+            find(id.at(offset))
+                    .filter(row -> !row.isRedriven() || offset >= next)
+                    .ifPresent(row -> rows.remove(row.id()));
+        }
+        removeBacklogs(id);
+    }
+
+    public void removeBacklogs(Progress.Id id) {
+        LongStream committed = lane(id).backlogs(0).mapToLong(one -> one.id().key());
+        for (long key : union(committed, uncommitted(backlogs, new Backlog.Id(id, 0)))) {
+            backlogs.removeIfPresent(new Backlog.Id(id, key));
+        }
+    }
+
+    /** Removes what a lane has beside the rows of its messages. */
+    void forget(Progress.Id id) {
+        removeBacklogs(id);
+        polled.removeIfPresent(id);
+    }
+
+    /** Sorted, so that all replicas remove rows in the same order, however far they have committed. */
+    private static long[] union(LongStream committed, LongStream uncommitted) {
+        return LongStream.concat(committed, uncommitted).sorted().toArray();
+    }
+
+    /** Keeps the index up to date with one table, and wakes polls. */
+    private abstract class Indexer<R> implements RecordFollower<R> {
+        private long count;
+
+        abstract void set(R row, boolean isPresent);
+
+        void change(Progress.Id id, boolean isAdded, Consumer<OpenLane> change) {
+            OpenLane lane = lanes.computeIfAbsent(id, OpenLane::new);
+            int readyBefore = lane.readyCount();
+            change.accept(lane);
+            count += isAdded ? 1 : -1;
+            topics.readers.polls.changed(id, lane.readyCount() - readyBefore);
+            if (lane.isEmpty()) {
+                lanes.remove(id);
+            }
+        }
+
+        @Override
+        public void leaves(int row, R record) {
+            set(record, false);
+        }
+
+        @Override
+        public void enters(int row, R record) {
+            set(record, true);
+        }
+
+        @Override
+        public long memoryBytes() {
+            return count * ENTRY_BYTES;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.windlass.features.queue.workers;
+
+import io.windlass.features.queue.state.Deliveries;
+import io.windlass.features.queue.state.Delivery;
+import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueEvent;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Ends leases without a receipt from their member. Those that have ended already stay as they are.
+ *
+ * @param done offsets without a message, and messages that are acknowledged on delivery
+ * @param returned messages that come again, without the loss of an attempt
+ */
+@Message(value = 0x0862, format = 5)
+public record EndLeases(List<Held> done, List<Held> returned) implements FreeingCommand {
+    /** The member of the answer that counts the done offsets. */
+    public static final String DONE = "done";
+
+    /** An offset under the lease with the number {@link Claimed#receipt}. */
+    public record Held(Delivery.Id id, int receipt) {}
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        EndLeases valid = new EndLeases(current(state, done), current(state, returned));
+        LeasesEnded event = new LeasesEnded(valid);
+        return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
+    }
+
+    public boolean isEmpty() {
+        return done.isEmpty() && returned.isEmpty();
+    }
+
+    private static List<Held> current(Topics state, List<Held> all) {
+        int incarnation = state.incarnation();
+        return all.stream()
+                .filter(one -> state.deliveries
+                        .open
+                        .find(one.id)
+                        .filter(row -> row.is(Delivery.Stage.OUT) && (row.receipt() ^ incarnation) == one.receipt)
+                        .isPresent())
+                .toList();
+    }
+
+    /** Leases have ended. */
+    @Message(value = 0x08E2, format = 5)
+    public record LeasesEnded(EndLeases cause) implements QueueEvent {
+        @Override
+        public void evolve(Topics state, Moment moment) {
+            Records<Delivery.Id, Delivery> rows = state.deliveries.all;
+            for (Held one : cause.returned) {
+                Delivery row = rows.get(one.id);
+                rows.put(row.in(Delivery.Stage.RETURNED, row.visibleAtNanos()));
+            }
+            cause.done.forEach(one -> rows.removeIfPresent(one.id));
+        }
+
+        @Override
+        public Answer answer(Topics state, Moment moment) {
+            return Answer.done(out -> out.number(DONE, cause.done.size()));
+        }
+    }
+
+    /** Finds the next command that gives back the messages of a member. */
+    public record FindLeases(Group.Id group, long holder) implements RowLookup<Topics, Optional<QueueCommand>> {
+        @Override
+        public Optional<QueueCommand> read(Topics rows, Moment now) {
+            List<Progress.Id> lanes = rows.readers.progressOf(rows.readers.group(group)).stream()
+                    .map(Progress::id)
+                    .toList();
+            List<Held> held = lanes.stream()
+                    .flatMap(lane ->
+                            rows.deliveries.open.lane(lane).heldBy(holder).mapToObj(lane::at))
+                    .limit(Deliveries.BATCH_MAX)
+                    .map(id -> new Held(id, rows.deliveries.all.get(id).receipt() ^ rows.incarnation()))
+                    .toList();
+            return held.isEmpty()
+                    ? ConvertSpans.due(rows, lanes.stream())
+                    : Optional.of(new EndLeases(List.of(), held));
+        }
+    }
+}

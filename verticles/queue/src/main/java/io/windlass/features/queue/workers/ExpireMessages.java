@@ -1,0 +1,97 @@
+package io.windlass.features.queue.workers;
+
+import io.windlass.features.queue.state.Deliveries;
+import io.windlass.features.queue.state.Delivery;
+import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.OpenLane;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.QueueEvent;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Ends visibility timeouts and delays, and closes the open messages that their lane no longer has. Sent by the node and
+ * by polls, perhaps repeatedly.
+ *
+ * @param nowNanos the time by which the sender found them due
+ * @param emptied lanes whose backlogs have lost all their messages
+ */
+@Message(value = 0x0863, format = 5)
+public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, long nowNanos)
+        implements FreeingCommand {
+    /** Up to {@code commandsMax} commands for what is due in some lanes. */
+    public static List<QueueCommand> due(Topics rows, Stream<OpenLane> lanes, Deadlines deadlines, int commandsMax) {
+        List<Delivery.Id> ids = new ArrayList<>();
+        List<Progress.Id> emptied = new ArrayList<>();
+        lanes.filter(lane -> !lane.isEmpty()).forEach(lane -> {
+            lane.expired(rows.deliveries.obsoleteBefore(lane.id()), deadlines)
+                    .limit((long) commandsMax * Deliveries.BATCH_MAX - ids.size())
+                    .forEach(offset -> ids.add(lane.id().at(offset)));
+            if (emptied.size() < Deliveries.BATCH_MAX
+                    && lane.backlogs(0).findAny().isPresent()
+                    && isEmptied(rows, lane.id())) {
+                emptied.add(lane.id());
+            }
+        });
+        List<QueueCommand> due = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += Deliveries.BATCH_MAX) {
+            List<Delivery.Id> some = ids.subList(from, Math.min(ids.size(), from + Deliveries.BATCH_MAX));
+            due.add(new ExpireMessages(List.copyOf(some), List.of(), deadlines.nowNanos()));
+        }
+        if (!emptied.isEmpty()) {
+            due.add(new ExpireMessages(List.of(), emptied, deadlines.nowNanos()));
+        }
+        return due;
+    }
+
+    private static boolean isEmptied(Topics state, Progress.Id id) {
+        return state.readers
+                .progress
+                .find(id)
+                .filter(found -> found.next() <= state.deliveries.obsoleteBefore(id))
+                .isPresent();
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        ExpireMessages valid = new ExpireMessages(
+                ids.stream()
+                        .distinct()
+                        .flatMap(id -> state.deliveries.open.find(id).stream())
+                        .filter(row -> isDue(state, row))
+                        .map(Delivery::id)
+                        .toList(),
+                emptied.stream().filter(id -> isEmptied(state, id)).toList(),
+                nowNanos);
+        return valid.ids.isEmpty() && valid.emptied.isEmpty() ? UNCHANGED : Outcome.logged(new MessagesExpired(valid));
+    }
+
+    private boolean isDue(Topics state, Delivery row) {
+        return (row.isTimed() && row.visibleAtNanos() <= nowNanos)
+                || (!row.is(Delivery.Stage.OUT) && state.deliveries.isObsolete(row.id()));
+    }
+
+    /** Open messages wait for a poll again, or are dead letters, or are gone. */
+    @Message(value = 0x08E3, format = 5)
+    public record MessagesExpired(ExpireMessages cause) implements QueueEvent {
+        @Override
+        public void evolve(Topics state, Moment moment) {
+            Deliveries rows = state.deliveries;
+            for (Delivery.Id id : cause.ids) {
+                if (rows.isObsolete(id)) {
+                    rows.all.remove(id);
+                } else {
+                    rows.open.fail(rows.all.get(id), 0, Deliveries.SILENCE, moment);
+                }
+            }
+            cause.emptied.forEach(rows.open::removeBacklogs);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.windlass.features.queue.workers;
+
+import io.windlass.features.queue.state.OpenLane;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.kernel.spi.queue.Broker;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** A lane as one group has it. */
+record GroupLane(String topic, TopicPartition partition, Progress progress, OpenLane open) {
+    static Optional<GroupLane> find(Topics rows, Group.Id group, Broker.NamedPartition name) {
+        return rows.lane(group.tenant(), name).map(partition -> {
+            Progress progress = rows.readers.progress(group, partition);
+            return new GroupLane(name.topic(), partition, progress, rows.deliveries.open.lane(progress.id()));
+        });
+    }
+
+    Progress.Id id() {
+        return progress.id();
+    }
+
+    LongStream ready(Worker worker) {
+        return open.ready(worker.share(), worker.holder(), partition.start());
+    }
+
+    boolean admitsNew(Worker worker) {
+        return open.admitsNew(worker.share(), partition.start());
+    }
+}

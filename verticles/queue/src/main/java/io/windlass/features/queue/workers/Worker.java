@@ -1,0 +1,24 @@
+package io.windlass.features.queue.workers;
+
+import io.windlass.features.queue.groups.Take;
+import io.windlass.features.queue.state.Delivery;
+import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.Sharing;
+import java.util.List;
+
+/**
+ * A member that asks one log for messages.
+ *
+ * @param isCoordinator whether that log has the members of the group
+ * @param limit the most messages that it takes
+ */
+public record Worker(Group.Id group, String member, boolean isCoordinator, Sharing share, int limit) {
+    long holder() {
+        return Delivery.holderOf(member);
+    }
+
+    Take take(List<Portion> portions, long visibleNanos) {
+        return new Take(group, isCoordinator ? member : "", portions, visibleNanos);
+    }
+}
