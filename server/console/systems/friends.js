@@ -83,11 +83,9 @@ function sharing({ user_id: user, friend_id: friend, precision, expires_at: end 
         && { expires_at: values.expires_at ?? null }),
     }).then(() => ({ message: 'The sharing is changed.' })),
   });
-  const seen = precision === 'off' || Date.parse(end) <= Date.now() ? 'hidden' : precision;
-  const tone = { exact: /** @type {const} */ ('good'), coarse: /** @type {const} */ ('warn') }[String(seen)];
-  return html`<div class="sharing">${badge(seen, tone ?? '')}
-    ${end && html`<span class="quiet">${Date.parse(end) <= Date.now() ? 'since' : 'until'} ${time(end)}</span>`}
-    ${change}</div>`;
+  const tone = { exact: /** @type {const} */ ('good'), coarse: /** @type {const} */ ('warn') }[String(precision)];
+  return html`<div class="sharing">${badge(precision === 'off' ? 'hidden' : precision, tone ?? '')}
+    ${end && html`<span class="quiet">until ${time(end)}</span>`}${change}</div>`;
 }
 
 /** @param {string} user */

@@ -98,7 +98,8 @@ export async function groupDetail({ group }) {
     { label: 'End', number: true, cell: (row) => number(row.end) },
     { label: 'Member', cell: (row) => id(row.member) },
   ], partitions, empty('The group has no offsets yet.'))}
-    <p class="quiet">The lag counts undelivered and open messages. For Kafka's consumers, a partition without a committed offset adds none.</p>`)}
+    <p class="quiet">The lag counts undelivered and open messages.
+      For Kafka's consumers, a partition without a committed offset adds none.</p>`)}
   ${columns(card('Members', table('Members', [
     { label: 'Member', cell: (row) => id(row.member) }, { label: 'Client', cell: (row) => id(row.client) },
   ], members, empty('No consumer is running.'))), card('Rebalances', rebalances.length === 0 ? empty('None.')
