@@ -43,7 +43,8 @@ function configuration({ series, stepped = false, fromZero = true, until }) {
         x: { type: 'linear', bounds: 'data', grid: { display: false }, display: ends.length > 0, max: until,
           ticks: { color, count: span < 5000 ? 2 : 5, maxRotation: 0, callback: tick } },
         y: { beginAtZero: fromZero, grid: { color: line },
-          ticks: { color, maxTicksLimit: 6, ...until && { format: { notation: 'compact', maximumSignificantDigits: 3 } } } },
+          ticks: { color, maxTicksLimit: 6,
+            ...until && { format: { notation: 'compact', maximumSignificantDigits: 3 } } } },
       },
     },
   };

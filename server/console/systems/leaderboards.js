@@ -93,7 +93,8 @@ const changes = (board, headers) => [
   }),
   action({
     label: 'End season', grant: operate(board.id),
-    about: `Season ${board.season} ${board.grace_seconds ? `takes late scores for ${number(board.grace_seconds)} seconds`
+    about: `Season ${board.season} ${board.grace_seconds
+      ? `takes late scores for ${number(board.grace_seconds)} seconds`
       : 'keeps its final standings'}, and season ${board.season + 1} begins empty.`,
     run: () => send('POST', `${path(board.id)}/seasons/${board.season}/end`, {})
       .then(() => ({ message: `Season ${board.season} has ended.`, href: address(board.id) })),
