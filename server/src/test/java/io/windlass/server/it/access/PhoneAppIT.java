@@ -140,6 +140,9 @@ class PhoneAppIT {
 
         send(ann, "PUT " + CAFE, RATED.formatted(5), 403);
         send(ann, "PUT " + CAFE, ann.get(CAFE).body(), 200);
+        send(ann, "PUT " + CAFE, RATED.formatted(5).replace("rating", "Review_Count"), 403);
+        send(ann, "PUT " + CAFE, RATED.formatted(5).replace("rating", "tables"), 200)
+                .has("/metadata/tables", "5");
         send(ann, "PUT " + CAFE, PLACE, 200).has("/name", "Cafe").has("/metadata/rating", "2");
         send(ben, "PUT " + CAFE, PLACE, 403);
         send(ben, "POST " + CAFE, PLACE, 403);

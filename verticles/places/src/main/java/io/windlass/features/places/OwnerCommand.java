@@ -62,7 +62,7 @@ sealed interface OwnerCommand extends RecordCommand<Businesses>, Edit<Businesses
             if (Math.max(counted, state.addedBy(user()).ids().size()) >= allowed) {
                 return Outcome.refused(PlacesRejection.TOO_MANY_BUSINESSES);
             }
-            Outcome<Businesses> put = edit.keepingMetadata(state, moment);
+            Outcome<Businesses> put = edit.keepingRating(state, moment);
             return put instanceof Outcome.Logged<Businesses> logged ? logged.behind(new AddedByOwner(this)) : put;
         }
     }

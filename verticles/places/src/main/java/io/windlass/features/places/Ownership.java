@@ -15,6 +15,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /** The end user who may edit a business. It is not in the listing, which all read and an import replaces. */
@@ -82,19 +83,24 @@ record Ownership(
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             return state.owner(put.id()).equals(Optional.of(user))
-                    ? keepingMetadata(state, moment)
+                    ? keepingRating(state, moment)
                     : Outcome.answered(OwnerEndpoints.NOT_OWNER);
         }
 
-        /** The metadata is the application's, which keeps ratings there. An owner may only repeat it. */
-        Outcome<Businesses> keepingMetadata(Businesses state, Moment moment) {
-            Profile before = state.find(put.id()).map(Listing::profile).orElse(Profile.NONE);
+        /** An owner may repeat the rating in the metadata or leave it out, but not change it. */
+        Outcome<Businesses> keepingRating(Businesses state, Moment moment) {
+            List<Metadata.Entry> rating = state.find(put.id())
+                    .map(Listing::profile)
+                    .orElse(Profile.NONE)
+                    .rating();
             Profile wish = put.profile();
-            if (!before.metadataEntries().containsAll(wish.metadataEntries())) {
+            if (!rating.containsAll(wish.rating())) {
                 return Outcome.answered(new Malformed(
-                        Malformed.FORBIDDEN, "metadata", "only an API key changes the metadata: leave it out"));
+                        Malformed.FORBIDDEN,
+                        "metadata",
+                        "only an API key changes rating and review_count: leave them out"));
             }
-            Profile after = new Profile(wish.categories(), wish.phone(), wish.website(), before.metadata());
+            Profile after = rating.isEmpty() ? wish : wish.with(rating);
             return new BusinessCommand.PutBusinessWithProfile(put.id(), put.details(), after).decide(state, moment);
         }
     }

@@ -2,8 +2,10 @@ package io.windlass.features.places;
 
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A business's members of format 3. Answers leave out those that the owner has not given. */
 record Profile(
@@ -38,7 +40,23 @@ record Profile(
     /** The profile of a business, unless it is {@link #NONE}. */
     record Row(Business.Id id, Profile profile) {}
 
-    List<Metadata.Entry> metadataEntries() {
-        return metadata.map(Metadata::entries).orElse(List.of());
+    /** The entries of the metadata that rate the business. */
+    List<Metadata.Entry> rating() {
+        return entries()
+                .filter(entry -> Stream.of("rating", "review_count").anyMatch(entry.name()::equalsIgnoreCase))
+                .toList();
+    }
+
+    /** Returns a copy whose metadata also has the entries {@code more}. */
+    Profile with(List<Metadata.Entry> more) {
+        List<Metadata.Entry> all = Stream.concat(entries(), more.stream())
+                .distinct()
+                .sorted(Comparator.comparing(Metadata.Entry::name))
+                .toList();
+        return new Profile(categories, phone, website, Optional.of(new Metadata(all)));
+    }
+
+    private Stream<Metadata.Entry> entries() {
+        return metadata.stream().flatMap(all -> all.entries().stream());
     }
 }
