@@ -22,6 +22,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             "  jobs          Workers of the queue beside BullMQ.",
             "  queue         The message queue beside Kafka.",
             "  queue-ids     The memory of the queue after many messages with ids.",
+            "  fetches       The processor time for a fetched MB, beside Kafka.",
             "  metrics       Remote write and queries beside Prometheus and VictoriaMetrics.",
             "  sample-bytes  The bytes on disk for a sample, beside the same two.",
             "  last-room     The last rooms of a night beside PostgreSQL.",

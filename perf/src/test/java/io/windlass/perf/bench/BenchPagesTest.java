@@ -20,6 +20,7 @@ class BenchPagesTest {
             "report",
             "two-stores",
             "queue",
+            "fetches",
             "metrics",
             "sample-bytes",
             "queue-ids");
