@@ -68,7 +68,12 @@ final class ReadingFile implements DiskReader {
             throw new ClosedChannelException();
         }
         boolean fitsBuffer = bytes > 0 && bytes <= MappedView.wholePages(Integer.MAX_VALUE);
-        return fitsBuffer ? Optional.of(view()) : Optional.empty();
+        try {
+            return fitsBuffer ? Optional.of(view()) : Optional.empty();
+        } catch (IOException movedOrDeleted) {
+            // A mapping needs the file's name, and the open channel does not.
+            return Optional.empty();
+        }
     }
 
     private MappedView view() throws IOException {

@@ -80,6 +80,19 @@ class MappedFilesTest {
         assertThrows(IOException.class, () -> mapping.read(all -> all.get(5_000)));
     }
 
+    @Test
+    void aSegmentThatWasDeletedBeforeItsMappingIsCopied() throws IOException {
+        try (FileDisk disk = FileDisk.open(root)) {
+            disk.createWithoutSpares(SEGMENT, 2 * MIB).close();
+            try (DiskReader reader = disk.reader(SEGMENT)) {
+                disk.delete(SEGMENT);
+
+                assertTrue(reader.mapping().isEmpty());
+                assertEquals(3, reader.read(0, ByteBuffer.allocate(3)));
+            }
+        }
+    }
+
     /** A page beyond the end of its file raises the signal of a full or broken disk. */
     @Test
     void aFailedPageFailsTheCopyThatTouchedItAlsoInCompiledCode() throws IOException {

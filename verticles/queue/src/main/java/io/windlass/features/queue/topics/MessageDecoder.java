@@ -61,10 +61,6 @@ public final class MessageDecoder {
         });
     }
 
-    public QueueLog log() {
-        return log;
-    }
-
     public boolean isFull() {
         return bytesLeft <= 0 || workLeft <= 0;
     }
