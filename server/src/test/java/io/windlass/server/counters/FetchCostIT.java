@@ -40,14 +40,19 @@ class FetchCostIT {
 
     @BeforeEach
     void start(@TempDir Path data) throws Exception {
-        node = threads.start(data, "queue.port=" + port, "groups.queue.partitions=1", "log.segment.bytes=8388608");
+        String[] settings = {"queue.port=" + port, "groups.queue.partitions=1", "log.segment.bytes=8388608"};
+        node = threads.start(data, settings);
         node.client().put(TOPIC, "{\"partitions\":2}").expect(201);
         for (String value : sent) {
             String body = "{\"messages\":[{\"partition\":0,\"value\":\"%s\"},{\"partition\":1,\"value\":\"%s\"}]}"
                     .formatted(value, NEIGHBOUR);
             node.client().post(TOPIC + "/messages", body).expect(200);
         }
+        // A restart drops the newest frames from memory.
+        node.close();
+        node = threads.start(data, settings);
         consumer = new RawFetcher(port);
+        Await.until(() -> sent.equals(consumer.readAll()));
         Path file = data.resolve(PartitionFiles.log(2001).path(1));
         Await.until(() -> Files.exists(file));
         content = Files.readString(file, StandardCharsets.ISO_8859_1);

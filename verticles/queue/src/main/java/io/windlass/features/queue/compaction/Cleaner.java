@@ -47,6 +47,12 @@ final class Cleaner implements LogJob<Topics> {
     /** Ends a pass whose chunks retention keeps overtaking. */
     private static final int RESTARTS_MAX = 20;
 
+    /**
+     * In place of the time of cleaning: a batch was too large to rewrite, and still has replaced messages. All later
+     * tombstones stay, since they may be the ones that delete those.
+     */
+    private static final long LEFT_WHOLE = Long.MAX_VALUE / 2;
+
     private final Unpacker unpacker;
     private final TopicPartition.Id id;
     private final Compaction begun;
@@ -71,18 +77,14 @@ final class Cleaner implements LogJob<Topics> {
     private long fragmentsId;
     private int largeBytes;
 
-    /** Proves that the format of the log has fragments. */
-    private boolean hasMetStub;
-
-    /** Whether this pass may have kept a batch whole, with older messages whose tombstones must then stay too. */
-    private boolean mayHaveLeftOlder;
+    /** Whether the pass has met a batch that is {@link #LEFT_WHOLE}. */
+    private boolean hasLeftOlder;
 
     /** Takes the memory of a pass over the messages that were appended by {@code oldNanos}. */
     Cleaner(Unpacker unpacker, Topics rows, TopicPartition lane, long oldNanos) {
         this.unpacker = unpacker;
         this.id = lane.id();
         this.begun = rows.compactions.of(lane);
-        this.mayHaveLeftOlder = begun.running().exists();
         this.oldNanos = oldNanos;
         this.tombstoneNanos = BatchLocation.nanos(rows.configs.of(id.topic()).deleteRetentionMillis());
         this.mapLimit = begun.running().exists() ? begun.running().mappedEnd() : rows.stableEnd(lane);
@@ -188,7 +190,7 @@ final class Cleaner implements LogJob<Topics> {
         chunk = Optional.empty();
         expectedCursor = next.get(0).offset();
         Compact command = open.command(id, next.get(0), Math.min(mappedEnd, mapLimit), expectedCursor >= copyEnd());
-        if (!hasMetStub || command.first().size() <= Batch.BYTES_MAX) {
+        if (command.first().size() <= Batch.BYTES_MAX) {
             return Optional.of(command);
         }
         waiting = Optional.of(command);
@@ -214,9 +216,10 @@ final class Cleaner implements LogJob<Topics> {
     /** Adds what stays of a batch to the chunk. Markers and aborted batches never stay. */
     private void clean(QueueLog log, BatchLocation place, Chunk open, long nowNanos) {
         LoggedBatch logged = log.batch(place);
-        hasMetStub |= log.stored(place).batch().isStub();
         long cleanedAt = log.cleanedAtNanos(place);
-        boolean keepsTombstones = mayHaveLeftOlder || cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
+        hasLeftOlder |= cleanedAt == LEFT_WHOLE;
+        // A resumed pass has not seen the batches before its cursor.
+        boolean keepsTombstones = hasLeftOlder || begun.running().exists() || cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
         BitSet kept = new BitSet();
         BitSet tombstones = new BitSet();
         boolean isWhole = scan(logged, place, (index, offset, record) -> {
@@ -231,20 +234,18 @@ final class Cleaner implements LogJob<Topics> {
         if (!isWhole) {
             open.keep(logged, 0, false);
         } else if (!kept.isEmpty()) {
-            open.keep(
-                    rest(logged, kept),
-                    cleanedAt == 0 && logged.end() <= mappedEnd ? nowNanos : cleanedAt,
-                    !tombstones.isEmpty());
+            Optional<LoggedBatch> rest = rest(logged, kept);
+            hasLeftOlder |= rest.isEmpty();
+            long since = cleanedAt == 0 && logged.end() <= mappedEnd ? nowNanos : cleanedAt;
+            open.keep(rest.orElse(logged), rest.isEmpty() ? LEFT_WHOLE : since, !hasLeftOlder && !tombstones.isEmpty());
         }
     }
 
-    private LoggedBatch rest(LoggedBatch logged, BitSet kept) {
+    private Optional<LoggedBatch> rest(LoggedBatch logged, BitSet kept) {
         try {
-            Optional<Batch> rest = kept.cardinality() == logged.batch().count()
-                    ? Optional.of(logged.batch())
-                    : BatchFilter.keep(logged.batch(), kept, unpacker);
-            mayHaveLeftOlder |= rest.isEmpty();
-            return new LoggedBatch(logged.offset(), rest.orElse(logged.batch()));
+            return kept.cardinality() == logged.batch().count()
+                    ? Optional.of(logged)
+                    : BatchFilter.keep(logged.batch(), kept, unpacker).map(rest -> new LoggedBatch(logged.offset(), rest));
         } catch (BatchException e) {
             throw new Invariant("a batch could be read only once", e);
         }

@@ -26,10 +26,15 @@ public final class Batches {
 
     /** An unpacker with so many bytes of memory. */
     public static Unpacker unpacker(long bytes) {
-        return new Gzip(new MemoryPool("batches", bytes));
+        return new Gzip(new MemoryPool("batches", bytes), true);
     }
 
-    private record Gzip(MemoryPool memory) implements Unpacker {
+    /** An unpacker for which whatever it compresses is too large. */
+    public static Unpacker withoutRoomToPack() {
+        return new Gzip(new MemoryPool("batches", 1 << 20), false);
+    }
+
+    private record Gzip(MemoryPool memory, boolean hasRoom) implements Unpacker {
         @Override
         public InputStream open(int codec, ByteBuffer packed) throws IOException {
             return new GZIPInputStream(new ByteArrayInputStream(Bytes.array(packed)));
@@ -37,6 +42,9 @@ public final class Batches {
 
         @Override
         public OutputStream pack(int codec, OutputStream target) throws IOException {
+            if (!hasRoom) {
+                throw new IOException("too large");
+            }
             return new GZIPOutputStream(target);
         }
 

@@ -42,6 +42,22 @@ class CompactionTest {
     }
 
     @Test
+    void aTombstoneStaysWhileABatchThatCannotBeRewrittenHasItsKey() {
+        KafkaUser other = new KafkaUser(Batches.withoutRoomToPack(), 1);
+        other.put("state", 1, "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0");
+        other.produce(LANE, Batches.gzipped(KafkaUser.batch(List.of("a=1", "b=1")), 2));
+        other.produce(LANE, KafkaUser.batch(List.of("a")));
+
+        for (int pass = 0; pass < 3; pass++) {
+            other.produce(LANE, KafkaUser.batch(List.of("c=" + pass)));
+            other.pass(Duration.ofDays(2));
+            new DueWork<>(other.queue.partitions().get(0)).runJob();
+        }
+
+        assertEquals(Map.of(0L, "a=1", 1L, "b=1", 2L, "a", 5L, "c=2"), other.read(LANE, 5));
+    }
+
+    @Test
     void youngMessagesAreLeftAlone() {
         user.put("state", 1, "cleanup.policy", "compact", "min.compaction.lag.ms", "60000");
         send("a=1", "a=2");
