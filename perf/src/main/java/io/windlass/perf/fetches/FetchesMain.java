@@ -63,7 +63,8 @@ public final class FetchesMain implements Callable<Integer> {
             compare("partitions", MeasuredBroker.BUSY, node, kafka);
             compare("quiet", MeasuredBroker.QUIET, node, kafka);
         }
-        figures.forEach((name, values) -> print("median_" + name, values.stream().sorted().toList().get(rounds / 2)));
+        figures.forEach((name, values) ->
+                print("median_" + name, values.stream().sorted().toList().get(rounds / 2)));
         return 0;
     }
 

@@ -24,7 +24,9 @@ import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
 /** A node or a Kafka on this machine, which Kafka's Java clients write and read. */
 final class MeasuredBroker {
-    static final List<TopicPartition> BUSY = IntStream.range(0, 12).mapToObj(index -> new TopicPartition("busy", index)).toList();
+    static final List<TopicPartition> BUSY = IntStream.range(0, 12)
+            .mapToObj(index -> new TopicPartition("busy", index))
+            .toList();
     static final List<TopicPartition> QUIET = List.of(new TopicPartition("quiet", 0));
 
     private static final int VALUE_BYTES = 1_000;
@@ -45,7 +47,11 @@ final class MeasuredBroker {
         this.settings = Map.of("bootstrap.servers", "127.0.0.1:" + port);
         this.threads = Path.of("/proc/" + pid + "/task");
         try (Admin admin = Admin.create(settings)) {
-            admin.createTopics(Stream.of(BUSY, QUIET).map(all -> new NewTopic(all.get(0).topic(), all.size(), (short) 1)).toList()).all().get();
+            admin.createTopics(Stream.of(BUSY, QUIET)
+                            .map(all -> new NewTopic(all.get(0).topic(), all.size(), (short) 1))
+                            .toList())
+                    .all()
+                    .get();
         }
     }
 
@@ -122,7 +128,10 @@ final class MeasuredBroker {
     private void note(Path thread) throws IOException {
         try {
             if (!Files.readString(thread.resolve("comm")).contains("Compiler")) {
-                threadNanos.put(thread, Long.valueOf(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]));
+                threadNanos.put(
+                        thread,
+                        Long.valueOf(
+                                Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]));
             }
         } catch (IOException e) {
             if (Files.exists(thread)) {

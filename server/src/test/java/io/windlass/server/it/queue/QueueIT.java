@@ -77,7 +77,8 @@ class QueueIT {
             client.post("/v1/topics/a/messages", "{\"messages\":[{},{}]}", "Idempotency-Key", "k")
                     .has("/results/1/offset", "1");
         }
-        client.post("/v1/topics/a/messages", "{\"messages\":[{},{},{}]}", "Idempotency-Key", "k").expect(422);
+        client.post("/v1/topics/a/messages", "{\"messages\":[{},{},{}]}", "Idempotency-Key", "k")
+                .expect(422);
     }
 
     private String acknowledgedOffset(String value) {

@@ -219,7 +219,8 @@ final class Cleaner implements LogJob<Topics> {
         long cleanedAt = log.cleanedAtNanos(place);
         hasLeftOlder |= cleanedAt == LEFT_WHOLE;
         // A resumed pass has not seen the batches before its cursor.
-        boolean keepsTombstones = hasLeftOlder || begun.running().exists() || cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
+        boolean keepsTombstones =
+                hasLeftOlder || begun.running().exists() || cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
         BitSet kept = new BitSet();
         BitSet tombstones = new BitSet();
         boolean isWhole = scan(logged, place, (index, offset, record) -> {
@@ -245,7 +246,8 @@ final class Cleaner implements LogJob<Topics> {
         try {
             return kept.cardinality() == logged.batch().count()
                     ? Optional.of(logged)
-                    : BatchFilter.keep(logged.batch(), kept, unpacker).map(rest -> new LoggedBatch(logged.offset(), rest));
+                    : BatchFilter.keep(logged.batch(), kept, unpacker)
+                            .map(rest -> new LoggedBatch(logged.offset(), rest));
         } catch (BatchException e) {
             throw new Invariant("a batch could be read only once", e);
         }
