@@ -51,6 +51,7 @@ class FetchCostIT {
         // A restart drops the newest frames from memory.
         node.close();
         node = threads.start(data, settings);
+        Await.until(() -> node.client().get(TOPIC).status() == 200);
         consumer = new RawFetcher(port);
         Await.until(() -> sent.equals(consumer.readAll()));
         Path file = data.resolve(PartitionFiles.log(2001).path(1));
