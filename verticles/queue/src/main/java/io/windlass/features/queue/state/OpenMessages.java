@@ -5,7 +5,9 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.TableSource;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -135,9 +137,12 @@ public final class OpenMessages {
         polled.removeIfPresent(id);
     }
 
-    /** Sorted, so that all replicas remove rows in the same order, however far they have committed. */
-    private static long[] union(LongStream committed, LongStream uncommitted) {
-        return LongStream.concat(committed, uncommitted).sorted().toArray();
+    /**
+     * Sorted, so that all replicas remove rows in the same order, however far they have committed. The newest come
+     * first, since the removal of a table's last row moves no other.
+     */
+    private static List<Long> union(LongStream committed, LongStream uncommitted) {
+        return LongStream.concat(committed, uncommitted).boxed().sorted(Comparator.reverseOrder()).toList();
     }
 
     /** Keeps the index up to date with one table, and wakes polls. */
