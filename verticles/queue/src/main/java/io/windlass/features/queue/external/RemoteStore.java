@@ -49,7 +49,7 @@ record RemoteStore(Remote remote, LogStore mirror) implements MessageStore {
         return found;
     }
 
-    /** Keeps the lanes that have messages. In a lane that is new to it, the group first skips to its offset in Kafka. */
+    /** Keeps the lanes that have messages. In a new lane, the group first skips to its offset in Kafka. */
     private static Work confirm(RemoteBroker.Session kafka, Work work, Worker worker) {
         var ends = Remote.ends(kafka, work.lanes().stream().map(Work.Lane::name).toList());
         List<Work.Lane> filled = work.lanes().stream()

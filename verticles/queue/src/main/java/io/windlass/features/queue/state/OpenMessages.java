@@ -142,7 +142,10 @@ public final class OpenMessages {
      * first, since the removal of a table's last row moves no other.
      */
     private static List<Long> union(LongStream committed, LongStream uncommitted) {
-        return LongStream.concat(committed, uncommitted).boxed().sorted(Comparator.reverseOrder()).toList();
+        return LongStream.concat(committed, uncommitted)
+                .boxed()
+                .sorted(Comparator.reverseOrder())
+                .toList();
     }
 
     /** Keeps the index up to date with one table, and wakes polls. */

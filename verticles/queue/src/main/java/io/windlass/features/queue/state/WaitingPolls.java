@@ -102,7 +102,7 @@ public final class WaitingPolls implements RecordFollower<TopicPartition> {
         }
     }
 
-    /** Notes that a poll reads the keys of a lane; false if another does so already, whose commit will wake the line. */
+    /** Notes that a poll reads the keys of a lane; false if another does, whose commit will wake the line. */
     public boolean beginScan(Progress.Id id, long from, long nowNanos) {
         Scan other = scans.get(id);
         if (other != null && other.from == from && nowNanos - other.beganAtNanos < SCAN_NANOS) {

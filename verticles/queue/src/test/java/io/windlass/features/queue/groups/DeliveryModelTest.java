@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A group in one partition, against a model that has one state for each message. Half of the runs begin in format 4. */
+/** A group in one partition, against a model with one state for each message. Some runs begin in format 4. */
 class DeliveryModelTest {
     private static final Pattern GIVEN = Pattern.compile("\"offset\":(\\d+).*?\"receipt\":\"([^\"]+)\"");
     private static final Pattern OFFSET = Pattern.compile("\"offset\":(\\d+)");
