@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -157,6 +158,11 @@ class BusinessConsoleIT {
                 user.clicks("More players may match.").sees("p0").findsNoFault("search-players");
                 user.opens("/console/wallet?search=quist@", width).sees("a7").findsNoFault("search-accounts");
                 user.opens("/console/friends?search=zoe", width).sees("u7").findsNoFault("search-users");
+                for (String list :
+                        List.of("hotels", "hotels/reservations", "payments/sellers", "queue", "queue/groups")) {
+                    user.opens("/console/" + list + "?search=quist", width).sees("Nothing matches.");
+                    user.findsNoFault("search-" + list.replace("/", "-"));
+                }
             }
         } finally {
             signIn(shop.key());

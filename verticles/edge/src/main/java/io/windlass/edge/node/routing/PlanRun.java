@@ -26,6 +26,12 @@ final class PlanRun<S> {
 
     private static final Backoff BACKOFF = new Backoff(2, 128);
 
+    /** After so many reads in a row, a plan rests at the end of each slice of time. */
+    private static final int READS_WITHOUT_REST = 16;
+
+    private static final long SLICE_NANOS = 5_000_000;
+    private static final long REST_NANOS = 1_000_000;
+
     private final Feature<S> feature;
     private final Submissions submissions;
     private final Freshness freshness;
@@ -36,6 +42,8 @@ final class PlanRun<S> {
     private final Map<Integer, Position> positions = new TreeMap<>();
     private final long startNanos = System.nanoTime();
     private int pauses;
+    private int readsInARow;
+    private long sliceStartNanos = startNanos;
     private boolean hasSubmitted;
     private long reservedBytes;
 
@@ -65,12 +73,23 @@ final class PlanRun<S> {
     private void resume(Plan.Pending<S, Answer> step, Answer answer) {
         onReply.attempt(() -> {
             Plan.Step<S, Answer> next = step.next().apply(answer);
+            readsInARow = step.action() instanceof Plan.Ask ? readsInARow + 1 : 0;
             if (next instanceof Plan.Pending) {
-                home.put(() -> onReply.attempt(() -> run(next)));
+                schedule(() -> onReply.attempt(() -> run(next)));
             } else {
                 run(next);
             }
         });
+    }
+
+    /** An event loop reads no socket while its tasks keep adding tasks, so a long scan goes on from a timer. */
+    private void schedule(Runnable next) {
+        if (readsInARow > READS_WITHOUT_REST && System.nanoTime() - sliceStartNanos > SLICE_NANOS) {
+            sliceStartNanos = System.nanoTime() + REST_NANOS;
+            home.later(next, REST_NANOS);
+        } else {
+            home.put(next);
+        }
     }
 
     private void run(Plan.Step<S, Answer> next) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.PartitionedWallet;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.feature.contract.FollowedLog;
 import io.windlass.kernel.feature.contract.LiveRun;
@@ -36,6 +37,9 @@ class RunParityProperties {
         Random random = new Random(seed);
         Random batched = new Random(seed);
         List<LiveRun<Wallets>> partitions = List.of(runs.at(1), runs.at(2), runs.at(3));
+        for (PartitionedWallet wallet : List.of(old, runs)) {
+            List.of(1, 2).forEach(partition -> wallet.submit(partition, new ArchivalCommand.BeginVolumes()));
+        }
         partitions.forEach(run -> run.forms = event -> batched.nextInt(3) > 0 ? asInBatch(event) : event);
         for (int step = 0; step < STEPS; step++) {
             step(random);
