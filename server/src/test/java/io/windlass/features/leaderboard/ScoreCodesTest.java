@@ -18,7 +18,8 @@ class ScoreCodesTest {
             LeaderboardRejection.LEADERBOARD_NOT_FOUND,
             LeaderboardRejection.EVENT_EXISTS_DIFFERENT,
             LeaderboardRejection.SCORE_OUT_OF_RANGE,
-            LeaderboardRejection.LEADERBOARD_SPREAD);
+            LeaderboardRejection.LEADERBOARD_SPREAD,
+            LeaderboardRejection.LEADERBOARD_HAS_DECIMALS);
 
     @Test
     void thePageTellsEveryCodeOfAScore() throws IOException {

@@ -33,6 +33,7 @@ public final class ResultCodes {
             Map.entry(1092, "event-exists-different"),
             Map.entry(1093, "score-out-of-range"),
             Map.entry(1096, "leaderboard-spread"),
+            Map.entry(1148, "leaderboard-has-decimals"),
             Map.entry(1100, "same-account"),
             Map.entry(1101, "unknown-currency"),
             Map.entry(1102, "amount-not-positive"),

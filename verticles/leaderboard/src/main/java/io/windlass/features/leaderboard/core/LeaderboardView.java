@@ -224,8 +224,7 @@ public final class LeaderboardView implements RowFollower, Standings {
 
     @Override
     public RankKey keyAt(Leaderboard leaderboard, int place) {
-        return RankKey.of(
-                state.row(member(ranking(leaderboard.season()).memberAt(place))).orElseThrow());
+        return RankKey.of(Score.at(scores, ranking(leaderboard.season()).memberAt(place)));
     }
 
     /** The number of changes of a leaderboard. */
@@ -378,9 +377,9 @@ public final class LeaderboardView implements RowFollower, Standings {
         int from = last.map(key ->
                         DraftRanking.search(size(board), at -> keyAt(board, at).compareTo(key) <= 0))
                 .orElse(0);
-        return members(season, from, limit).stream()
-                .map(member -> state.row(member).orElseThrow())
-                .toList();
+        List<Score> rows = new ArrayList<>();
+        ranking(season).read(Tie.FIRST, from, limit, (rank, row) -> rows.add(Score.at(scores, row)));
+        return rows;
     }
 
     public Ranking ranking(long season) {

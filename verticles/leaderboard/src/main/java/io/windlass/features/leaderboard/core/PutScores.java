@@ -173,7 +173,11 @@ public record PutScores(
             BigDecimal score = BigDecimal.valueOf(entry.score, decimals);
             Optional<Long> units = Units.of(score, wanted);
             if (units.isEmpty()) {
-                return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "", Units.misfit(score, wanted)));
+                if (Units.decimalsOf(score).orElseThrow() <= wanted) {
+                    return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
+                }
+                String hint = wanted == 0 ? ": create the key over HTTP with decimals" : "";
+                return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "", Units.misfit(score, wanted) + hint));
             }
             scaled.add(new Entry(entry.player, units.get()));
         }

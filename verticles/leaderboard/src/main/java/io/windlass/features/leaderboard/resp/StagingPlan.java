@@ -133,10 +133,8 @@ final class StagingPlan {
             for (int read = 0; read < READ_MAX && users.size() <= limit / 2; ) {
                 int wanted = limit - users.size();
                 List<Score> rows = state.view().after(left.get(0), last, wanted);
-                rows.stream()
-                        .map(state::userOf)
-                        .filter(user -> state.score(set.member(user)).isEmpty())
-                        .forEach(users::add);
+                users.addAll(state.staged.missing(
+                        set, rows.stream().map(state::userOf).toList()));
                 if (rows.size() < wanted) {
                     return new Unfilled(
                             formula,

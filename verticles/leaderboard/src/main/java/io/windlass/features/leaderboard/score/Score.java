@@ -3,7 +3,9 @@ package io.windlass.features.leaderboard.score;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.SampledRow;
+import java.util.Arrays;
 
 /**
  * The row of a member of a leaderboard.
@@ -69,6 +71,13 @@ public record Score(
     /** Whether the stored word {@code reachedAt} marks a member that was removed. */
     public static boolean isTombstone(long reachedAt) {
         return !isRankedHere(reachedAt) && !isRankedOutside(reachedAt);
+    }
+
+    /** The committed row with a number, which takes no lookup. */
+    public static Score at(Rows<Score> scores, int row) {
+        long[] words = new long[ROWS.words()];
+        Arrays.setAll(words, word -> scores.wordAt(row, word));
+        return ROWS.read(words, 0);
     }
 
     /** Whether the member has a score. */

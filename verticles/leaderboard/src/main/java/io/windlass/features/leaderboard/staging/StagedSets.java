@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -86,6 +87,15 @@ public final class StagedSets {
             }
         }
         sets.remove(season);
+    }
+
+    /** Those users who have no row in a set. The lookups follow each other, so that their cache misses overlap. */
+    public List<String> missing(StagedSet set, List<String> users) {
+        List<Key> keys = users.stream().map(user -> Key.of(set.member(user))).toList();
+        return IntStream.range(0, users.size())
+                .filter(i -> !scores.contains(keys.get(i)))
+                .mapToObj(users::get)
+                .toList();
     }
 
     /** Follows a row that was just written. */

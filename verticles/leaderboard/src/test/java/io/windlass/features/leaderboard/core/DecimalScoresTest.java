@@ -3,7 +3,11 @@ package io.windlass.features.leaderboard.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Announcement;
+import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.rule.Deadlines;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +72,22 @@ class DecimalScoresTest {
     }
 
     @Test
+    void theWinnersAndTheFinalFileHaveDecimals() {
+        boards.open("decimals", 2L);
+        report("ann", "61.25");
+        boards.call("POST", "/seasons/{season}/end", "season", "1");
+        Leaderboards state = boards.states().get(0);
+        state.winners().due(Deadlines.at(0)).forEach(boards.group().partitions().get(0)::submit);
+        boards.group().partitions().get(0).commitAll();
+
+        var ended = (Announcement)
+                state.winners().effects(Deadlines.at(Long.MAX_VALUE)).get(0).call();
+        assertScores("61.25", JsonText.of(Answer.done(ended.data())));
+        FinalFile file = BoardGroup.FEATURE.finalFile(state, 0).orElseThrow();
+        assertEquals("rank\tuser\tscore\tsubscore\n1\tann\t61.25\t0\n", file.next() + file.next());
+    }
+
+    @Test
     void aLeaderboardIsNotCreatedAgainWithOtherDecimals() {
         boards.open("decimals", 2L);
         assertTrue(JsonText.of(boards.group().call("POST /v1/leaderboards", "id", "race"))
@@ -82,6 +102,8 @@ class DecimalScoresTest {
                 "ZINCRBY race 1 c | 1.1",
                 "ZADD race INCR 61.299999999999997 d | 61.3",
                 "ZADD race 1.255 d | score 1.255 does not fit into 64 bits with 2 decimals",
+                "ZADD z 1.5 a | score 1.5 is not a 64-bit integer: create the key over HTTP with decimals",
+                "ZADD race 92233720368547759 d | The score would exceed 64 bits",
                 "ZMSCORE race a b | 61.25 61",
                 "ZCOUNT race (61 61.25 | 1",
                 "ZCOUNT race 1e-999999999 61.249 | 2",

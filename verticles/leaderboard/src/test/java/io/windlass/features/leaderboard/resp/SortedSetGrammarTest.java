@@ -55,7 +55,6 @@ class SortedSetGrammarTest {
                 "ZADD b 1 a 2 | syntax error",
                 "ZADD b x a | value is not a valid float",
                 "ZADD b nan a | value is not a valid float",
-                "ZADD b 1.5 a | score 1.5 is not a 64-bit integer",
                 "ZADD b inf a | score inf is not a 64-bit integer",
                 "ZADD b NX XX 1 a | XX and NX options at the same time are not compatible",
                 "ZADD b INCR 1 a 2 b | INCR option supports a single increment-element pair",
