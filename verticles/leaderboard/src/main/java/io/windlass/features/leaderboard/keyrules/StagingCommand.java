@@ -125,18 +125,25 @@ public sealed interface StagingCommand extends RecordCommand<Leaderboards> {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             return state.staged.sets.contains(season)
-                    ? Outcome.logged(new SetFilled(this))
+                    ? Outcome.logged(new SetFilled(
+                            users.stream()
+                                    .map(user -> state.staged.compute(formula, user))
+                                    .toList(),
+                            this))
                     : Outcome.answered(DISCARDED);
         }
     }
 
+    /** It has the score of each user, so that followers and restarts read no sources. */
     @Message(value = 0x02F1, format = StagedSet.FORMAT)
-    record SetFilled(FillSet cause) implements FirstScores {
+    record SetFilled(List<StagedSets.Computed> scores, FillSet cause) implements FirstScores {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             cause.renewed.forEach(season -> state.staged.renew(season, moment));
             StagedSet set = state.staged.sets.get(cause.season);
-            cause.users.forEach(user -> state.staged.compute(set, cause.formula, user));
+            for (int i = 0; i < scores.size(); i++) {
+                state.staged.store(set, cause.users.get(i), scores.get(i));
+            }
         }
     }
 

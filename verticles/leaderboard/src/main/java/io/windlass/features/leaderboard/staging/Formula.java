@@ -65,7 +65,11 @@ public record Formula(
      * @param season the number of its season; 0 if it is missing
      * @param factor the worth of one of its units, as a decimal number
      */
-    public record Operand(Id128 name, long season, String factor) {}
+    public record Operand(Id128 name, long season, String factor) {
+        Id128 member(String user) {
+            return Leaderboard.member(BoardKeys.member(name, user), season);
+        }
+    }
 
     /** This formula with the sources in other seasons missing. */
     public Formula within(LongPredicate seasons) {
@@ -94,7 +98,7 @@ public record Formula(
     Optional<BigDecimal> score(String user, Function<Id128, Optional<Score>> rows) {
         List<BigDecimal> terms = new ArrayList<>();
         for (Operand operand : operands) {
-            Optional<Score> row = rows.apply(Leaderboard.member(BoardKeys.member(operand.name, user), operand.season));
+            Optional<Score> row = rows.apply(operand.member(user));
             if (row.isPresent()) {
                 terms.add(BigDecimal.valueOf(row.get().points().first()).multiply(new BigDecimal(operand.factor)));
             } else if (operation == Operation.INTERSECTION) {

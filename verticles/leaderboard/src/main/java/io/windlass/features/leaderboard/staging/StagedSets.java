@@ -38,6 +38,9 @@ public final class StagedSets {
     private final ByteStore texts;
     private final BiPredicate<Id128, Score> hasTexts;
 
+    /** The score of a user, if the set has the user, or the reason why the formula has no result. */
+    public record Computed(Optional<Long> units, Optional<String> problem) {}
+
     /** The staged sets that read a season. */
     record Dependents(long season, List<Long> sets) {
         static final RecordTable<Long, Dependents> ROWS =
@@ -105,17 +108,26 @@ public final class StagedSets {
         }
         for (long season : dependentsOf(row.season())) {
             StagedSet set = sets.get(season);
-            compute(set, set.formula(), new String(texts.get(row.userReference()), StandardCharsets.UTF_8));
+            String user = new String(texts.get(row.userReference()), StandardCharsets.UTF_8);
+            store(set, user, compute(set.formula(), user));
         }
     }
 
-    /** Gives a user the score that the sources now yield. */
-    public void compute(StagedSet set, Formula formula, String user) {
-        Optional<BigDecimal> score = formula.score(user, member -> read(set, member));
-        Optional<Long> units = score.flatMap(number -> Units.of(number, formula.decimals()));
-        if (score.isPresent() && units.isEmpty()) {
-            sets.put(set.failed(Units.misfit(score.get(), formula.decimals())));
+    /** The score that the sources now yield for a user. It changes nothing. */
+    public Computed compute(Formula formula, String user) {
+        if (formula.operation() == Formula.Operation.MOVE
+                && hasMoreThanScore(formula.operands().get(0), user)) {
+            return new Computed(Optional.empty(), Optional.of(MORE_THAN_SCORES));
         }
+        Optional<BigDecimal> score = formula.score(user, this::read);
+        Optional<Long> units = score.flatMap(number -> Units.of(number, formula.decimals()));
+        return new Computed(
+                units, score.filter(any -> units.isEmpty()).map(number -> Units.misfit(number, formula.decimals())));
+    }
+
+    public void store(StagedSet set, String user, Computed score) {
+        score.problem.ifPresent(why -> sets.put(set.failed(why)));
+        Optional<Long> units = score.units;
         Id128 member = set.member(user);
         Optional<Score> old = scores.find(Key.of(member));
         if (old.isPresent() || units.isPresent()) {
@@ -124,22 +136,26 @@ public final class StagedSets {
             long reference =
                     old.map(Score::userReference).orElseGet(() -> texts.add(user.getBytes(StandardCharsets.UTF_8)));
             Score row = new Score(
-                    member, held.points(), held.since(), set.season(), reference, false, formula.isAscending());
+                    member,
+                    held.points(),
+                    held.since(),
+                    set.season(),
+                    reference,
+                    false,
+                    set.formula().isAscending());
             scores.put(row);
             changed(row);
         }
     }
 
-    /** Reads a member of a source, and fails a move that would lose a part of it. */
-    private Optional<Score> read(StagedSet set, Id128 member) {
-        Optional<Score> row = scores.find(Key.of(member)).filter(Score::isRanked);
-        if (set.formula().operation() == Formula.Operation.MOVE
-                && row.isPresent()
-                && (row.get().points().second() != 0
-                        || hasTexts.test(set.formula().operands().get(0).name(), row.get()))) {
-            sets.put(set.failed(MORE_THAN_SCORES));
-        }
-        return row;
+    private boolean hasMoreThanScore(Formula.Operand source, String user) {
+        return read(source.member(user))
+                .filter(row -> row.points().second() != 0 || hasTexts.test(source.name(), row))
+                .isPresent();
+    }
+
+    private Optional<Score> read(Id128 member) {
+        return scores.find(Key.of(member)).filter(Score::isRanked);
     }
 
     private List<Long> dependentsOf(long season) {
