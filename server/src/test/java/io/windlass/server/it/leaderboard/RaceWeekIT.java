@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.BoardStreams;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
@@ -47,7 +48,12 @@ class RaceWeekIT {
                     {"scores":[{"user":"ann","delta":0.1,"season":1},{"user":"ann","delta":0.2}]}""").expect(200);
             http.get(LAP + "?season=1").has("/entries/0/score", "61.35");
             http.get(LAP).has("/entries/0/score", "0.2");
-            assertTrue(http.get("/v1/users/ann/export").body().contains("\"score\":61.35,"));
+            Got part = http.get("/v1/users/ann/export").expect(200);
+            while (!part.at("/source").endsWith("/scores")) {
+                part = http.get("/v1/users/ann/export?part=" + part.at("/next_part"))
+                        .expect(200);
+            }
+            part.has("/data/scores/1/entry/score", "61.35");
             String table = http.startGet(LAP + "?season=1", "Accept", "text/csv")
                     .join()
                     .body();
