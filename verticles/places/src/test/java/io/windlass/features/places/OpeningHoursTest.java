@@ -56,10 +56,6 @@ class OpeningHoursTest {
                 "Mo-Fr 8-18; Sa 8-12 | 10T12:00 | false",
                 "Monday: 6:00 - 10:00 PM | 05T17:00 | false",
                 "Mon to Fri 9am to 5pm | 06T16:00 | true",
-                "Mo-Fr 5:30-18:00; Sa 5:30-11:00 | 10T06:00 | true",
-                "Mo 13:00-17:00,08:00-12:00 | 05T09:00 | true",
-                "Mo 18:00-24:00,01:00-05:00 | 05T02:00 | true",
-                "Mo 1:00-5:00, 13:00-18:00 | 05T02:00 | true",
                 "Mo 12-5 pm | 05T12:00 | true",
                 "Monday 8:0-18:30; Friday 0:0-0:0 | 09T03:00 | true",
                 "PH,Mo-Su 10:00-22:00          | 05T12:00 | true",
@@ -88,6 +84,19 @@ class OpeningHoursTest {
             })
     void hoursHoldAsTheyAreWritten(String hours, String time, boolean isOpen) {
         assertEquals(isOpen ? Opening.OPEN : Opening.CLOSED, at(hours, time, ZONE, ZONE));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Mo-Fr 5:30-18:00; Sa 5:30-11:00 | 10T06:00",
+                "Mo 13:00-17:00,08:00-12:00 | 05T09:00",
+                "Mo 18:00-24:00,01:00-05:00 | 05T02:00",
+                "Mo 1:00-5:00, 13:00-18:00 | 05T02:00"
+            })
+    void earlyHoursHoldWhereNoAfternoonFits(String hours, String time) {
+        assertEquals(Opening.OPEN, at(hours, time, ZONE, ZONE));
     }
 
     @ParameterizedTest
