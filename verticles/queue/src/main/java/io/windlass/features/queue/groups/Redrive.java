@@ -38,8 +38,13 @@ public record Redrive(Topic.Id topic, String reason, List<Delivery.Id> letters) 
         return left > 0;
     }
 
-    /** The number of dead letters that a group can take back in a lane at once. Only spans limit it. */
+    /** The number of dead letters that a group can take back in a lane at once. Only spans and resets limit it. */
     public static int room(Topics state, Progress.Id id) {
-        return state.readers.progress.find(id).map(Progress::room).orElse(0);
+        return state.readers
+                .progress
+                .find(id)
+                .filter(found -> !state.deliveries.open.wouldCloseRedriven(found))
+                .map(Progress::room)
+                .orElse(0);
     }
 }

@@ -142,6 +142,13 @@ public final class OpenLane {
         return LongStream.concat(offsets(ordinary, 0, end), offsets(redriven, 0, end));
     }
 
+    /** The first {@code limit} messages that a reset to {@code next} closes, and perhaps later ones. */
+    LongStream closedBy(long next, long limit) {
+        return LongStream.concat(
+                offsets(ordinary, 0, Long.MAX_VALUE).limit(limit),
+                offsets(redriven, next, Long.MAX_VALUE).limit(limit));
+    }
+
     long count(long start) {
         return (long) ordinary.size() + redriven.size() - before(start).count();
     }

@@ -2,10 +2,10 @@ package io.windlass.features.queue.state;
 
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.TableSource;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +24,7 @@ public final class OpenMessages {
     public final Records<Backlog.Id, Backlog> backlogs;
 
     private final Records<Progress.Id, PolledLane> polled;
+    private final SortedRecords<PolledLane> resets;
     private final Records<Delivery.Id, Delivery> rows;
     private final Topics topics;
     private Map<Progress.Id, OpenLane> lanes = new LinkedHashMap<>();
@@ -33,6 +34,7 @@ public final class OpenMessages {
         this.topics = topics;
         this.backlogs = Backlog.ROWS.in(source);
         this.polled = PolledLane.ROWS.in(source);
+        this.resets = polled.sortedBy(one -> 0, one -> one.resetTo().isPresent());
         rows.follow(new Indexer<>() {
             @Override
             void set(Delivery row, boolean isPresent) {
@@ -59,13 +61,20 @@ public final class OpenMessages {
         lanes = committed.lanes;
     }
 
+    /** The index of a lane; empty while it {@link #isResetting}. */
     public OpenLane lane(Progress.Id id) {
+        return isResetting(id) ? new OpenLane(id) : indexOf(id);
+    }
+
+    private OpenLane indexOf(Progress.Id id) {
         OpenLane found = lanes.get(id);
         return found == null ? new OpenLane(id) : found;
     }
 
+    /** The lanes that have rows, and one that is resetting even if it has none. */
     public Stream<OpenLane> lanes() {
-        return lanes.values().stream();
+        return Stream.concat(
+                resets.between(0, 0, 1).stream().map(one -> new OpenLane(one.id())), lanes.values().stream());
     }
 
     /** The offsets of a lane whose rows have changes that are not committed. */
@@ -83,7 +92,29 @@ public final class OpenMessages {
     }
 
     public Optional<Delivery> find(Delivery.Id id) {
-        return rows.find(id).filter(row -> row.stage().isPresent());
+        return rows.find(id)
+                .filter(row -> row.stage().isPresent())
+                .filter(row -> resetTo(id.progress())
+                        .filter(next -> isClosedBy(row, next))
+                        .isEmpty());
+    }
+
+    /** See {@link PolledLane#resetTo}. */
+    public boolean isResetting(Progress.Id id) {
+        return resetTo(id).isPresent();
+    }
+
+    /** Whether the running reset of a lane would close a message that is redriven now. */
+    public boolean wouldCloseRedriven(Progress progress) {
+        return resetTo(progress.id()).filter(next -> next < progress.next()).isPresent();
+    }
+
+    private Optional<Long> resetTo(Progress.Id id) {
+        return polled.find(id).flatMap(PolledLane::resetTo);
+    }
+
+    private static boolean isClosedBy(Delivery row, long next) {
+        return row.stage().isPresent() && (!row.isRedriven() || row.id().offset() >= next);
     }
 
     /** See {@link PolledLane}. */
@@ -95,7 +126,7 @@ public final class OpenMessages {
     public void advance(Progress progress, long next) {
         topics.readers.progress.put(progress.given(next, Optional.empty()));
         if (!isPolled(progress.id())) {
-            polled.put(new PolledLane(progress.id()));
+            polled.put(new PolledLane(progress.id(), Optional.empty()));
         }
     }
 
@@ -113,19 +144,35 @@ public final class OpenMessages {
 
     /** Closes the messages of a lane whose group goes on at {@code next}. Redriven ones before that stay open. */
     void reset(Progress.Id id, long next) {
-        if (!isPolled(id)) {
-            return;
+        if (isPolled(id)) {
+            removeClosed(id, Math.min(next, resetTo(id).orElse(next)));
+            removeBacklogs(id);
         }
-        for (long offset : union(lane(id).before(Long.MAX_VALUE), uncommitted(id))) {
-            find(id.at(offset))
-                    .filter(row -> !row.isRedriven() || offset >= next)
-                    .ifPresent(row -> rows.remove(row.id()));
+    }
+
+    /** Removes further rows of a lane, if it {@link #isResetting}. */
+    public void continueReset(Progress.Id id) {
+        resetTo(id).ifPresent(next -> removeClosed(id, next));
+        if (!topics.readers.progress.contains(id)) {
+            forget(id);
         }
-        removeBacklogs(id);
+    }
+
+    /** Removes one batch of rows, so that no event holds the loop for long. */
+    private void removeClosed(Progress.Id id, long next) {
+        // Each uncommitted change may have removed a row that the index still has.
+        long candidates = Deliveries.BATCH_MAX + 1L + uncommitted(id).count();
+        List<Delivery.Id> closed = LongStream.of(union(indexOf(id).closedBy(next, candidates), uncommitted(id)))
+                .mapToObj(id::at)
+                .filter(one ->
+                        rows.find(one).filter(row -> isClosedBy(row, next)).isPresent())
+                .toList();
+        closed.stream().limit(Deliveries.BATCH_MAX).forEach(rows::remove);
+        polled.put(new PolledLane(id, closed.size() > Deliveries.BATCH_MAX ? Optional.of(next) : Optional.empty()));
     }
 
     public void removeBacklogs(Progress.Id id) {
-        LongStream committed = lane(id).backlogs(0).mapToLong(one -> one.id().key());
+        LongStream committed = indexOf(id).backlogs(0).mapToLong(one -> one.id().key());
         for (long key : union(committed, uncommitted(backlogs, new Backlog.Id(id, 0)))) {
             backlogs.removeIfPresent(new Backlog.Id(id, key));
         }
@@ -134,18 +181,14 @@ public final class OpenMessages {
     /** Removes what a lane has beside the rows of its messages. */
     void forget(Progress.Id id) {
         removeBacklogs(id);
-        polled.removeIfPresent(id);
+        if (!isResetting(id)) {
+            polled.removeIfPresent(id);
+        }
     }
 
-    /**
-     * Sorted, so that all replicas remove rows in the same order, however far they have committed. The newest come
-     * first, since the removal of a table's last row moves no other.
-     */
-    private static List<Long> union(LongStream committed, LongStream uncommitted) {
-        return LongStream.concat(committed, uncommitted)
-                .boxed()
-                .sorted(Comparator.reverseOrder())
-                .toList();
+    /** Sorted, so that all replicas remove rows in the same order, however far they have committed. */
+    private static long[] union(LongStream committed, LongStream uncommitted) {
+        return LongStream.concat(committed, uncommitted).sorted().distinct().toArray();
     }
 
     /** Keeps the index up to date with one table, and wakes polls. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * by polls, perhaps repeatedly.
  *
  * @param nowNanos the time by which the sender found them due
- * @param emptied lanes whose backlogs have lost all their messages
+ * @param emptied lanes whose backlogs have lost all their messages, or whose reset goes on
  */
 @Message(value = 0x0863, format = 5)
 public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, long nowNanos)
@@ -30,7 +30,16 @@ public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, l
     public static List<QueueCommand> due(Topics rows, Stream<OpenLane> lanes, Deadlines deadlines, int commandsMax) {
         List<Delivery.Id> ids = new ArrayList<>();
         List<Progress.Id> emptied = new ArrayList<>();
-        lanes.filter(lane -> !lane.isEmpty()).forEach(lane -> {
+        List<QueueCommand> due = new ArrayList<>();
+        lanes.forEach(lane -> {
+            boolean isResetting = rows.deliveries.open.isResetting(lane.id());
+            if (isResetting && due.isEmpty()) {
+                due.add(new ExpireMessages(List.of(), List.of(lane.id()), deadlines.nowNanos()));
+                deadlines.again();
+            }
+            if (isResetting || lane.isEmpty()) {
+                return;
+            }
             lane.expired(rows.deliveries.obsoleteBefore(lane.id()), deadlines)
                     .limit((long) commandsMax * Deliveries.BATCH_MAX - ids.size())
                     .forEach(offset -> ids.add(lane.id().at(offset)));
@@ -40,7 +49,6 @@ public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, l
                 emptied.add(lane.id());
             }
         });
-        List<QueueCommand> due = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += Deliveries.BATCH_MAX) {
             List<Delivery.Id> some = ids.subList(from, Math.min(ids.size(), from + Deliveries.BATCH_MAX));
             due.add(new ExpireMessages(List.copyOf(some), List.of(), deadlines.nowNanos()));
@@ -68,7 +76,9 @@ public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, l
                         .filter(row -> isDue(state, row))
                         .map(Delivery::id)
                         .toList(),
-                emptied.stream().filter(id -> isEmptied(state, id)).toList(),
+                emptied.stream()
+                        .filter(id -> isEmptied(state, id) || state.deliveries.open.isResetting(id))
+                        .toList(),
                 nowNanos);
         return valid.ids.isEmpty() && valid.emptied.isEmpty() ? UNCHANGED : Outcome.logged(new MessagesExpired(valid));
     }
@@ -92,6 +102,7 @@ public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, l
                 }
             }
             cause.emptied.forEach(rows.open::removeBacklogs);
+            cause.emptied.forEach(rows.open::continueReset);
         }
     }
 }

@@ -62,7 +62,8 @@ public record FindWork(
                 .flatMap(name -> GroupLane.find(rows, worker.group(), name).stream())
                 .toList();
         List<GroupLane> lanes = all.stream()
-                .filter(lane -> !rows.transactions.isUnstable(lane.id()))
+                .filter(lane ->
+                        !rows.transactions.isUnstable(lane.id()) && !rows.deliveries.open.isResetting(lane.id()))
                 .toList();
         List<Candidate> candidates = lanes.stream()
                 .flatMap(lane -> candidate(rows, lane).stream())
@@ -70,7 +71,7 @@ public record FindWork(
                 .toList();
         List<Work.Lane> offered = candidates.stream().map(Candidate::lane).toList();
         long timeNanos = Math.max(nowNanos, now.timeNanos());
-        Work work = new Work(prepares ? due(rows, lanes, timeNanos) : List.of(), offered);
+        Work work = new Work(prepares ? due(rows, all, timeNanos) : List.of(), offered);
         boolean wantsMore =
                 prepares && candidates.stream().mapToLong(Candidate::ready).sum() < worker.limit();
         List<KeyScan> scans = wantsMore ? KeyScan.needed(rows, lanes, worker.share()) : List.of();

@@ -43,7 +43,8 @@ public record LeaseOffsets(Take take, long holder, long gapFrom) implements Free
     private boolean isFree(Topics state, Portion portion) {
         Optional<Progress> progress = portion.find(state, take.group())
                 .map(lane -> state.readers.progress(take.group(), lane))
-                .filter(found -> !state.readers.spans.existIn(found.id()));
+                .filter(found ->
+                        !state.readers.spans.existIn(found.id()) && !state.deliveries.open.isResetting(found.id()));
         if (progress.isEmpty()) {
             return false;
         }

@@ -70,8 +70,9 @@ public record OpenByKey(Group.Id group, boolean isCoordinator, List<Scanned> lan
         return state.lane(scanned.lane)
                         .filter(lane -> !lane.keeping().isDeleted())
                         .map(lane -> state.readers.progress(group, lane))
-                        .filter(progress ->
-                                progress.next() == scanned.next && !state.readers.spans.existIn(progress.id()))
+                        .filter(progress -> progress.next() == scanned.next
+                                && !state.readers.spans.existIn(progress.id())
+                                && !state.deliveries.open.isResetting(progress.id()))
                         .isPresent()
                 && scanned.before.stream()
                         .allMatch(one ->

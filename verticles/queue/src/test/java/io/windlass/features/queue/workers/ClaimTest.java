@@ -1,9 +1,13 @@
 package io.windlass.features.queue.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.state.Lag;
 import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
@@ -118,6 +122,63 @@ class ClaimTest {
 
         assertEquals(0, shop.state().deliveries.all.count());
         FeatureContract.checkReplay(shop.live().feature(), shop.live(), 0);
+    }
+
+    @Test
+    void aLargeResetHoldsAtOnceAndRemovesItsRowsInBatches() {
+        open(3_500);
+
+        shop.seek("latest");
+
+        assertEquals(2_500, shop.state().deliveries.all.count());
+        assertEquals(0, lag());
+        IntStream.range(0, 3).forEach(turn -> shop.pass(Duration.ofSeconds(1)));
+        assertEquals(0, shop.state().deliveries.all.count());
+        FeatureContract.checkReplay(shop.live().feature(), shop.live(), 0);
+    }
+
+    @Test
+    void aPollFinishesALargeResetBeforeItLeases() {
+        open(3_500);
+        shop.seek("earliest");
+        assertEquals(List.of(), claim(Sharing.MESSAGES));
+
+        shop.poll("m", "share", "messages", "limit", 2L);
+
+        assertEquals(2, shop.state().deliveries.all.count());
+        assertEquals(3_500, lag());
+        assertEquals(List.of(2L), claim(Sharing.MESSAGES));
+    }
+
+    @Test
+    void aDeletedGroupLosesItsOpenMessagesInBatches() {
+        open(3_500);
+        shop.answer("leave", "member", "m");
+
+        shop.live()
+                .submit(new RemoveGroup(
+                        GROUP, List.of(Progress.Id.of(GROUP, LANES.get(0).id())), false));
+        shop.live().commitAll();
+
+        assertEquals(2_500, shop.state().deliveries.all.count());
+        IntStream.range(0, 3).forEach(turn -> shop.pass(Duration.ofSeconds(1)));
+        assertEquals(0, shop.state().deliveries.all.count());
+        assertFalse(shop.state()
+                .deliveries
+                .open
+                .isPolled(Progress.Id.of(GROUP, LANES.get(0).id())));
+    }
+
+    private void open(int count) {
+        for (int i = 0; i < count; i += 500) {
+            send(500);
+            shop.poll("m", "share", "messages", "limit", 500L);
+        }
+    }
+
+    private long lag() {
+        return Lag.of(shop.state(), GROUP, shop.state().lane(LANES.get(0).id()).orElseThrow())
+                .messages();
     }
 
     private void send(int count) {
