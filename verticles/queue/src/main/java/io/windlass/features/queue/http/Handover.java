@@ -31,7 +31,7 @@ final class Handover {
     private final Claimed claimed;
     private final List<Polled.Given> given = new ArrayList<>();
     private final List<EndLeases.Held> done = new ArrayList<>();
-    private final List<EndLeases.Held> returned = new ArrayList<>();
+    private final List<EndLeases.Held> undelivered = new ArrayList<>();
 
     Handover(Route log, Claim claim, Claimed claimed) {
         this.log = log;
@@ -65,7 +65,7 @@ final class Handover {
         }
         portion.offsets()
                 .filter(offset -> !found.contains(offset))
-                .forEach(offset -> (offset < bodies.next() ? done : returned).add(held(portion, offset, receipt)));
+                .forEach(offset -> (offset < bodies.next() ? done : undelivered).add(held(portion, offset, receipt)));
     }
 
     /** Crosses a gap of any length in one step, and takes the messages behind it unless another poll has them. */
@@ -100,7 +100,7 @@ final class Handover {
     }
 
     private Step<Topics, List<Polled.Given>> correct() {
-        EndLeases correction = new EndLeases(done, returned);
+        EndLeases correction = new EndLeases(done, List.of(), undelivered);
         if (correction.isEmpty()) {
             return Plan.done(given);
         }

@@ -87,7 +87,8 @@ public final class Deliveries {
                 0,
                 Optional.empty(),
                 false,
-                false));
+                false,
+                Optional.empty()));
     }
 
     /** Whether the message or the group of a row is gone. */

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param stage empty for a dead letter, and for a message that {@link Spans} describe
  * @param isLast whether a failure of this delivery makes it a dead letter
  * @param isRedriven whether it was a dead letter, and so does not hold back the committed offset
+ * @param replaced the delivery before the last lease, if the message had one
  */
 public record Delivery(
         Id id,
@@ -42,7 +43,8 @@ public record Delivery(
         @Since(5) long visibleAtNanos,
         @Since(5) Optional<Stage> stage,
         @Since(5) boolean isLast,
-        @Since(5) boolean isRedriven) {
+        @Since(5) boolean isRedriven,
+        @Since(5) Optional<Replaced> replaced) {
     static final RecordTable<Id, Delivery> ROWS = RecordTable.of("dead-letters", Id.class, Delivery.class);
 
     /** Identifies a row by group ({@code Group.Id.code}) and message position. */
@@ -51,6 +53,9 @@ public record Delivery(
             return new Progress.Id(group, topic, partition);
         }
     }
+
+    /** The numbers in the receipt of an earlier delivery. */
+    public record Replaced(int deliveries, int receipt) {}
 
     /** The states of an open message. */
     public enum Stage implements StoredCode {
@@ -74,7 +79,8 @@ public record Delivery(
 
     /** Creates the row of a message that has had no attempt. */
     public static Delivery waiting(Id id, long key, boolean isRedriven) {
-        return new Delivery(id, 0, "", 0, "", 0, 0, key, 0, 0, 0, Optional.of(Stage.WAITING), false, isRedriven);
+        return new Delivery(
+                id, 0, "", 0, "", 0, 0, key, 0, 0, 0, Optional.of(Stage.WAITING), false, isRedriven, Optional.empty());
     }
 
     public static long holderOf(String member) {
@@ -98,7 +104,30 @@ public record Delivery(
                 untilNanos,
                 Optional.of(Stage.OUT),
                 attempt >= deliveriesMax,
-                isRedriven);
+                isRedriven,
+                deliveries == 0 ? Optional.empty() : Optional.of(new Replaced(deliveries, receipt)));
+    }
+
+    /** Undoes a lease whose poll has not delivered the message, so that its earlier receipt counts again. */
+    public Delivery undelivered() {
+        Replaced before = replaced.orElse(new Replaced(0, 0));
+        boolean wasReturned = before.deliveries == deliveries;
+        return new Delivery(
+                id,
+                0,
+                "",
+                before.deliveries,
+                "",
+                0,
+                0,
+                key,
+                before.receipt,
+                0,
+                0,
+                Optional.of(wasReturned ? Stage.RETURNED : Stage.WAITING),
+                wasReturned && isLast,
+                isRedriven,
+                Optional.empty());
     }
 
     public Delivery in(Stage next, long untilNanos) {
@@ -110,7 +139,8 @@ public record Delivery(
     }
 
     private Delivery with(long hash, Optional<Stage> next, long until) {
-        return new Delivery(id, 0, "", deliveries, "", 0, 0, hash, receipt, holder, until, next, isLast, isRedriven);
+        return new Delivery(
+                id, 0, "", deliveries, "", 0, 0, hash, receipt, holder, until, next, isLast, isRedriven, replaced);
     }
 
     /** The deliveries that count towards {@code max_deliveries}. */

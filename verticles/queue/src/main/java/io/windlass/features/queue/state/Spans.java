@@ -80,12 +80,14 @@ public final class Spans {
                 span.visibleAtNanos(),
                 Optional.of(span.isVisible(nowNanos) ? Delivery.Stage.WAITING : timed),
                 span.isLast(),
-                span.isBack());
+                span.isBack(),
+                Optional.empty());
     }
 
     /** Creates the row that format 4 keeps beside a span. */
     public static Delivery row(Delivery.Id id, long key, int receipt, long holder) {
-        return new Delivery(id, 0, "", 0, "", 0, 0, key, receipt, holder, 0, Optional.empty(), false, false);
+        return new Delivery(
+                id, 0, "", 0, "", 0, 0, key, receipt, holder, 0, Optional.empty(), false, false, Optional.empty());
     }
 
     /** The span that has a message open after so many deliveries. */

@@ -22,9 +22,10 @@ import java.util.Optional;
  *
  * @param done offsets without a message, and messages that are acknowledged on delivery
  * @param returned messages that come again, without the loss of an attempt
+ * @param undelivered messages that their poll has left out of its answer
  */
 @Message(value = 0x0862, format = 5)
-public record EndLeases(List<Held> done, List<Held> returned) implements FreeingCommand {
+public record EndLeases(List<Held> done, List<Held> returned, List<Held> undelivered) implements FreeingCommand {
     /** The member of the answer that counts the done offsets. */
     public static final String DONE = "done";
 
@@ -33,13 +34,13 @@ public record EndLeases(List<Held> done, List<Held> returned) implements Freeing
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        EndLeases valid = new EndLeases(current(state, done), current(state, returned));
+        EndLeases valid = new EndLeases(current(state, done), current(state, returned), current(state, undelivered));
         LeasesEnded event = new LeasesEnded(valid);
         return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
     }
 
     public boolean isEmpty() {
-        return done.isEmpty() && returned.isEmpty();
+        return done.isEmpty() && returned.isEmpty() && undelivered.isEmpty();
     }
 
     private static List<Held> current(Topics state, List<Held> all) {
@@ -63,6 +64,7 @@ public record EndLeases(List<Held> done, List<Held> returned) implements Freeing
                 Delivery row = rows.get(one.id);
                 rows.put(row.in(Delivery.Stage.RETURNED, row.visibleAtNanos()));
             }
+            cause.undelivered.forEach(one -> rows.put(rows.get(one.id).undelivered()));
             cause.done.forEach(one -> rows.removeIfPresent(one.id));
         }
 
@@ -87,7 +89,7 @@ public record EndLeases(List<Held> done, List<Held> returned) implements Freeing
                     .toList();
             return held.isEmpty()
                     ? ConvertSpans.due(rows, lanes.stream())
-                    : Optional.of(new EndLeases(List.of(), held));
+                    : Optional.of(new EndLeases(List.of(), held, List.of()));
         }
     }
 }

@@ -142,6 +142,27 @@ class WorkersTest {
         assertEquals("DONE {\"counted\":0,\"expired\":1}", shop.answer("ack", "receipts", List.of(given.get("c1"))));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReceiptOutlastsAPollThatHadNoRoomForItsMessage(boolean hasLeft) {
+        shop.put("orders", "max_deliveries", 2L);
+        String large = "x".repeat(600_000);
+        send("a" + large, "b" + large, "c1", "d1");
+        poll("m1", "share", "messages");
+        Map<String, String> small = poll("m1", "share", "messages");
+        if (hasLeft) {
+            shop.answer("leave", "member", "m1");
+        } else {
+            shop.pass(Duration.ofSeconds(31));
+        }
+
+        assertEquals(2, poll("m2", "share", "messages").size());
+
+        assertEquals("DONE {\"counted\":1,\"expired\":0}", shop.answer("ack", "receipts", List.of(small.get("c1"))));
+        assertEquals("DONE {\"counted\":1,\"expired\":0}", shop.answer("nack", "receipts", List.of(small.get("d1"))));
+        assertEquals(Set.of("d1"), poll("m2", "share", "messages").keySet());
+    }
+
     @Test
     void openMessagesKeepTheOrderOfTheirKeysWhenTheGroupBeginsToShareByKey() {
         send("a1", "a2", "b1");
