@@ -34,6 +34,9 @@ public final class SystemMemory {
     private static final String OTHERS_REMEDY = "delete data of the largest holders, which GET /v1/info lists";
     private static final double MEGABYTE = 1e6;
 
+    /** Systems keep a few rows of their own under this tenant, which no operator can free. */
+    private static final int HIDDEN_TENANT = -1;
+
     private final String name;
     private final PartMemory part;
     private final Map<Holder, Long> holders = new ConcurrentHashMap<>();
@@ -145,6 +148,7 @@ public final class SystemMemory {
 
     Stream<Holding> holdings() {
         Map<Holder, Long> all = new HashMap<>(holders);
+        all.entrySet().removeIf(one -> one.getKey().tenant() == HIDDEN_TENANT && one.getValue() < MEGABYTE);
         Map<Integer, Long> sums = new HashMap<>();
         all.forEach((holder, bytes) -> sums.merge(holder.tenant(), bytes, Long::sum));
         Map<Holder, Long> listed = new HashMap<>();

@@ -73,6 +73,15 @@ class SystemMemoryTest {
     }
 
     @Test
+    void theHiddenRowsOfTheNodeAreListedOnlyIfTheyAreLarge() {
+        queue.charge(Holder.of(-1), 500);
+        assertEquals(0, queue.part().holdings().count());
+
+        queue.charge(Holder.of(-1), 2 * MEGABYTE);
+        assertEquals(1, queue.part().holdings().count());
+    }
+
+    @Test
     void smallHoldersAreListedAsTheirTenant() {
         IntStream.range(0, 100).forEach(n -> queue.charge(TOPIC.of(7, "t" + n), MEGABYTE));
 
