@@ -1,12 +1,12 @@
 /** The message queue. Its pages only read: none polls for a consumer group. */
-import { curl, find, url } from '../core/api.js';
-import { all, count, hits } from '../core/list.js';
+import { curl, find, get, url } from '../core/api.js';
+import { count, hits } from '../core/list.js';
 import { readPrefix } from '../core/session.js';
 import { html, notice, sectionHeading } from '../core/ui.js';
 import { groupPage, groupPath, topicPage, topicPath } from './queue/addresses.js';
 import { groupDetail, groupList } from './queue/groups.js';
 import { messageDetail } from './queue/messages.js';
-import { TOPIC_PAGES, create, hasDeadLetters, topicList } from './queue/topics.js';
+import { TOPIC_PAGES, create, topicList } from './queue/topics.js';
 
 /** @typedef {import('../core/api.js').Json} Json */
 
@@ -16,9 +16,11 @@ const listing = (list) => async () => html`${sectionHeading(queue, create())}${r
   : await list()}`;
 
 async function attention() {
-  const topics = await all('/v1/topics', 'topics');
-  return (await Promise.all(topics.map(async (/** @type {Json} */ { topic }) => (await hasDeadLetters(topic)
-    ? [{ text: `The topic ${topic} has dead letters`, href: `${topicPage(topic)}/dead-letters` }] : [])))).flat();
+  const { topics, count: total } = await get('/v1/dead-letter-topics');
+  return [
+    ...topics.map((/** @type {string} */ topic) => (
+      { text: `The topic ${topic} has dead letters`, href: `${topicPage(topic)}/dead-letters` })),
+    ...total > topics.length ? [{ text: `In all, ${total} topics have dead letters`, href: '/console/queue' }] : []];
 }
 
 /** @param {string} text */

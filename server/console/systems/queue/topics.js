@@ -23,7 +23,7 @@ const SETTINGS = ['cleanup.policy', 'delete.retention.ms', 'max.compaction.lag.m
 const sizeOf = (/** @type {Json[]} */ partitions) => bytes(sum(partitions, (row) => row.bytes));
 
 /** @param {string} topic @param {string} [consistency] */
-export async function hasDeadLetters(topic, consistency) {
+async function hasDeadLetters(topic, consistency) {
   const page = await find(`${topicPath(topic)}/dead-letters`, { limit: 1, consistency });
   return Boolean(page?.messages.length || page?.next_cursor);
 }

@@ -150,6 +150,10 @@ public final class Shop {
         return queue.call(endpoint, join(new Object[] {name, value}, rest));
     }
 
+    public String letterTopics() {
+        return queue.call("GET /v1/dead-letter-topics");
+    }
+
     private static Object[] join(Object[] first, Object... rest) {
         Object[] all = Arrays.copyOf(first, first.length + rest.length);
         System.arraycopy(rest, 0, all, first.length, rest.length);

@@ -3,6 +3,7 @@ package io.windlass.features.queue.external;
 import io.windlass.base.check.Invariant;
 import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.LetterEndpoints;
+import io.windlass.features.queue.http.LetterTopics;
 import io.windlass.features.queue.http.ListGroups;
 import io.windlass.features.queue.http.LiveTopic;
 import io.windlass.features.queue.http.PollRequest;
@@ -101,6 +102,8 @@ public final class RemoteEndpoints {
                 runs(ReadRequest.class, (in, read) -> in.messages().read(read));
             case "GET dead-letters" ->
                 runs(ReadLetters.Wanted.class, (in, page) -> in.messages().deadLetters(page));
+            case "GET dead-letter-topics" ->
+                runs(LetterTopics.class, (in, asked) -> asked.plan().begin(in.logs.count()));
             case "POST poll" ->
                 runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request, unpacker));
             case "POST ack" ->

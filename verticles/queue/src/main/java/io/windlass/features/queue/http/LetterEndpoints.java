@@ -91,6 +91,15 @@ public final class LetterEndpoints {
     public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
         return List.of(
                 list(unpacker, spread),
+                RecordEndpoint.get(
+                                839,
+                                "/v1/dead-letter-topics",
+                                Endpoint.Scope.READ,
+                                "Counts the topics with dead letters")
+                        .reads(
+                                LetterTopics.class,
+                                LetterTopics.LetterTopicCount.class,
+                                (asked, request) -> asked.plan()),
                 redrive(spread).unrepeatable(),
                 Endpoints.runs(
                                 RecordEndpoint.delete(

@@ -53,6 +53,15 @@ public final class DeadLetters implements RecordFollower<Delivery> {
         return lanes.keySet().stream().filter(id -> id.topic() == topic.number());
     }
 
+    /** The topics that have dead letters. */
+    public Stream<Topic> topics() {
+        return lanes.keySet().stream()
+                .filter(lane -> lanes.get(lane).byOffset.last().offset >= topics.deliveries.obsoleteBefore(lane))
+                .map(Progress.Id::topic)
+                .distinct()
+                .flatMap(number -> topics.numbered(number).stream());
+    }
+
     /** The oldest letters of a topic that are numbered above {@code after}. */
     public List<Delivery> page(Topic topic, long after, int limit) {
         return oldest(lanes(topic), after, lane -> limit, limit).stream()

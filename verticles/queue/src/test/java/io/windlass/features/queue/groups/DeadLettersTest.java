@@ -69,6 +69,17 @@ class DeadLettersTest {
     }
 
     @Test
+    void aTopicIsListedWhileItHasDeadLetters() {
+        shop.put("invoices", "max_deliveries", 2L);
+        refuse("orders-0-0-1");
+        refuse("orders-0-0-2");
+        String listed = shop.letterTopics();
+        assertTrue(listed.contains("orders") && !listed.contains("invoices"), listed);
+        redrive("shipping");
+        assertFalse(shop.letterTopics().contains("orders"));
+    }
+
+    @Test
     void aLetterEndsWithItsMessage() {
         refuse("orders-0-0-1");
         refuse("orders-0-0-2");
