@@ -84,6 +84,31 @@ class EndUserIT {
     }
 
     @Test
+    void aGuestCannotEraseItselfWhileItHasAStayOrIsOwedMoney() {
+        send("PUT /v1/accounts/lodger", "{'currency':'USD'}");
+        send("PUT /v1/accounts/heir", "{'currency':'USD'}");
+        send("POST /v1/transfers", Bodies.transfer("bank", "lodger", "9.00", "for-a-night"));
+        send("PUT /v1/businesses/lodge", CAFE.formatted("L"));
+        send("POST /v1/businesses/lodge/owner", "{'owner':'lodger'}");
+        String stay = draft("lodger");
+        send("POST /v1/reservations", "{'reservation_id':'" + stay + "','account_id':'lodger'}");
+        Client phone = node.token(node.owner(), "user=lodger");
+
+        phone.post("/v1/users/lodger/erase", "{}").expect(403);
+        send("POST /v1/accounts/lodger/close", "{}");
+        send("POST /v1/reservations/" + stay + "/cancel", "{'by':'hotel'}");
+        phone.post("/v1/users/lodger/erase", "{}").expect(403);
+        phone.get("/v1/reservations/" + stay).has("/guest/name", "own-guest");
+        node.owner().get("/v1/businesses/lodge/owner").has("/owner", "lodger");
+
+        draft("lodger");
+        send("POST /v1/reservations/" + stay + "/refund", "{'account_id':'heir'}");
+        Await.untilAsserted(() -> phone.get("/v1/reservations/" + stay).has("/refund_status", "SUCCEEDED"));
+        phone.post("/v1/users/lodger/erase", "{}").expect(200);
+        assertTrue(node.owner().get("/v1/audit/actions").body().contains("/v1/users/lodger/erase"));
+    }
+
+    @Test
     void anErasureHidesTheUsersEarlierRevocationsOnEveryPage() {
         for (String id : List.of("single", "hash")) {
             String board = "/v1/leaderboards/" + id;

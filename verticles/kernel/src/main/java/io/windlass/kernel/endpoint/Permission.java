@@ -86,7 +86,7 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
 
     /** Whether a change by {@code request} belongs into the audit trail. */
     public boolean isAudited(Request request) {
-        return accessOf(request.principal()).of(request) == Scope.OPERATE || has(AccessRules.Rule.AUDITED);
+        return access.of(request) == Scope.OPERATE || has(AccessRules.Rule.AUDITED);
     }
 
     /** The grant that is usually needed, such as {@code wallet:write}. */

@@ -18,9 +18,9 @@ import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The endpoints of a user's record, export and erasure. */
 final class UserEndpoints {
@@ -161,27 +161,37 @@ final class UserEndpoints {
         boolean isByUser = request.principal().user().isPresent();
         return partitions -> (isByUser ? eraseWhileSignedIn(user, request) : Plan.<Users, Answer>done(Plan.OK))
                 .then(() -> change(user, new UserCommand.SignOut(key(user))).begin(partitions))
-                .then(() -> eraseBy(route -> true, user, request))
+                .then(() -> eraseEverywhere(user, request))
                 .then(() ->
                         isByUser ? Plan.done(Plan.OK) : Plan.submit(HOME, new UserCommand.SetUserRate(key(user), 0)))
                 .then(answer -> request.routes().afterSignOut(request.principal(), answer));
     }
 
-    /** A user needs the token to repeat an erasure that a system has refused. */
+    /** Stops at the first refusal, since the user needs the token to repeat it. A system may refuse a token more. */
     private static Plan.Step<Users, Answer> eraseWhileSignedIn(EndUser user, Request request) {
-        return eraseBy(route -> !route.equals(UserRoutes.SIGN_OUT) && !route.equals(UserRoutes.DELETION), user, request)
-                .then(() -> eraseBy(UserRoutes.DELETION::equals, user, request));
+        List<String> routes = erasures(request).stream()
+                .filter(route -> !route.equals(UserRoutes.SIGN_OUT))
+                .sorted(Comparator.comparing(UserRoutes.DELETION::equals))
+                .toList();
+        return Plan.each(routes, route -> {
+                    // The deletion would make a token wait for the next second.
+                    Principal.Kind kind =
+                            route.equals(UserRoutes.DELETION) ? Principal.Kind.NODE : Principal.Kind.TOKEN;
+                    return request.routes()
+                            .<Users>call(Principal.unrestricted(kind, user.tenant()), route, user.userId());
+                })
+                .map(bodies -> Plan.OK);
+    }
+
+    private static List<String> erasures(Request request) {
+        return request.routes().all().stream().filter(route -> !isRead(route)).toList();
     }
 
     /** A system that refuses does not stop the others. */
-    private static Plan.Step<Users, Answer> eraseBy(Predicate<String> isChosen, EndUser user, Request request) {
+    private static Plan.Step<Users, Answer> eraseEverywhere(EndUser user, Request request) {
         Principal node = Principal.unrestricted(Principal.Kind.NODE, user.tenant());
-        List<String> erasures = request.routes().all().stream()
-                .filter(route -> !isRead(route))
-                .filter(isChosen)
-                .toList();
         return Plan.each(
-                        erasures,
+                        erasures(request),
                         route -> request.routes()
                                 .<Users>call(node, route, user.userId())
                                 .then(body -> Plan.done(Optional.<Answer>empty()), why -> Plan.done(Optional.of(why))))

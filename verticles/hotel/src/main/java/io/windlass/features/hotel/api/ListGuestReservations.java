@@ -141,7 +141,7 @@ final class ListGuestReservations implements Plan<Hotels> {
     }
 
     /** The newest reservations of a user in one partition. */
-    static Step<Hotels, List<Reservation.Id>> newestOf(int tenant, String user, Route route) {
+    static Step<Hotels, List<Booking>> newestOf(int tenant, String user, Route route) {
         return new ListGuestReservations(new Asked(
                         tenant,
                         Optional.empty(),
@@ -151,7 +151,7 @@ final class ListGuestReservations implements Plan<Hotels> {
                         Optional.of(user),
                         Optional.empty()))
                 .search(route)
-                .map(found -> found.stream().map(one -> one.booking.id()).toList());
+                .map(found -> found.stream().map(Entry::booking).toList());
     }
 
     private static Plan<Hotels> ofUser(Asked asked, String user) {

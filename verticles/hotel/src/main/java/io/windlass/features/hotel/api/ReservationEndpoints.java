@@ -77,7 +77,7 @@ public final class ReservationEndpoints {
                                 EndUser.PATH + "/erase-guest",
                                 Endpoint.Scope.OPERATE,
                                 "Erases the guest in all reservations of a user"),
-                        (user, request) -> new GuestErasure(user)));
+                        GuestErasure::new));
     }
 
     private ReservationEndpoints() {}
