@@ -75,7 +75,7 @@ class FetchCostIT {
 
     @Test
     void noByteOfANeighbourIsNeeded() throws IOException {
-        for (int at = content.indexOf(NEIGHBOUR); at > 0; at = content.indexOf(NEIGHBOUR, at + 1)) {
+        for (int at = content.indexOf(NEIGHBOUR); at > 0; at = content.indexOf(NEIGHBOUR, at + NEIGHBOUR.length())) {
             segment.seek(at);
             segment.write(new byte[NEIGHBOUR.length()]);
         }
