@@ -309,9 +309,11 @@ class OpenApiIT {
     }
 
     private static JsonNode parameter(Endpoint<?> endpoint, String name) {
-        for (JsonNode parameter : operation(endpoint).at("/parameters")) {
-            if (parameter.at("/name").asText().equals(name)) {
-                return parameter;
+        for (String list : List.of("parameters", "x-windlass-parameters")) {
+            for (JsonNode parameter : operation(endpoint).path(list)) {
+                if (parameter.at("/name").asText().equals(name)) {
+                    return parameter;
+                }
             }
         }
         throw new AssertionError(endpoint.path() + " has no parameter " + name);

@@ -95,6 +95,14 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
                     .put("required", FieldSchema.isRequired(field))
                     .set("schema", FieldSchema.of(field));
         }
+        endpoint.fields().stream()
+                .filter(LIST_NOTES::containsKey)
+                .forEach(field -> operation
+                        .withArrayProperty("x-windlass-parameters")
+                        .addObject()
+                        .put("name", field.name())
+                        .put("in", "query")
+                        .set("schema", FieldSchema.of(field)));
         if (endpoint.id().isPresent()) {
             String same = "Supplies " + endpoint.id().get().name() + "; if both are sent, they must match.";
             header(operation, "Idempotency-Key", same).put("type", "string");
