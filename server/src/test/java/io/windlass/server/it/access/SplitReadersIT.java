@@ -228,10 +228,16 @@ class SplitReadersIT {
         assertEquals(
                 records.size(),
                 records.stream().map(one -> one.key() + one.value()).distinct().count());
-        Map<String, Integer> generations = new HashMap<>();
+        // The first split stripes the bank, whose records then come from all partitions at once.
+        Map<String, Map<Integer, Long>> newest = new HashMap<>();
         for (ConsumerRecord<String, String> one : records) {
-            int generation = generation(json(one.value()).path("position").asText());
-            assertEquals(generation, generations.merge(one.key(), generation, Math::max), one.value());
+            String[] position = json(one.value()).path("position").asText().split(":", 2);
+            int partition = Integer.parseInt(position[0]);
+            long sequence = Long.parseLong(position[1]);
+            Map<Integer, Long> ofKey = newest.computeIfAbsent(one.key(), key -> new HashMap<>());
+            ofKey.forEach(
+                    (other, seen) -> assertTrue(seen <= sequence || !Lineage.descends(other, partition), one.value()));
+            ofKey.put(partition, sequence);
         }
     }
 
