@@ -12,6 +12,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** The requests that make each declared event happen. */
 record EventCauses(Client http) {
@@ -31,6 +34,7 @@ record EventCauses(Client http) {
         send("PUT", "/v1/accounts/bank", "{'currency':'USD','kind':'external'}");
         send("PUT", "/v1/accounts/ann", "{'currency':'USD'}");
         http.post("/v1/transfers", Bodies.transfer("ann", "bank", "1.00", "refused"));
+        http.post("/v1/holds", Bodies.transfer("ann", "bank", "1.00", "refused-hold"));
         for (int seconds : List.of(1, 600, 601)) {
             post(
                     "/v1/holds",
@@ -44,6 +48,33 @@ record EventCauses(Client http) {
         post("/v1/accounts/bo/freeze", "{'direction':'both'}");
         post("/v1/accounts/bo/unfreeze", "{}");
         post("/v1/accounts/bo/close", "{}");
+    }
+
+    /** Races groups that lock the same holds in opposite orders, on several partitions, until one gives way. */
+    void withdrawal() {
+        int payers = 6;
+        for (int i = 0; i < payers; i++) {
+            send("PUT", "/v1/accounts/payer" + i, "{'currency':'USD','overdraft_limit':'1000'}");
+            post("/v1/holds", "{'from_account':'payer%d','amount':'1000','currency':'USD','transaction_id':'h'}", i);
+        }
+        Await.until(() -> {
+            IntStream.range(0, payers)
+                    .mapToObj(i -> CompletableFuture.runAsync(
+                            () -> captureBoth(i, payers - 1 - i), task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            return http.get("/v1/events?types=transfer.withdrawn").body().contains("WITHDRAWN");
+        });
+    }
+
+    private void captureBoth(int first, int second) {
+        String leg = "{'op':'capture','hold_id':'h','from_account':'payer%d','to_account':'ann','amount':'0.01'}";
+        post(
+                "/v1/transfers/group",
+                "{'transaction_id':'%s','legs':[" + leg + "," + leg + "]}",
+                UUID.randomUUID(),
+                first,
+                second);
     }
 
     void hotel() {

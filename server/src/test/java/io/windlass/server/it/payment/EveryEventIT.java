@@ -64,6 +64,7 @@ class EveryEventIT {
             nodes.get(0).hotel();
             nodes.get(0).payments();
             nodes.get(0).seasonAndAlert();
+            nodes.get(1).withdrawal();
             nodes.get(1).stripe(stripe);
 
             Await.until(this::missing, List::isEmpty);
