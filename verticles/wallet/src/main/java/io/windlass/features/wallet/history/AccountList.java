@@ -34,10 +34,13 @@ import java.util.stream.LongStream;
  */
 public final class AccountList implements Plan<Wallets> {
     /** The maximum number of accounts scanned per step, to avoid stalling the partition. */
-    private static final int LOOKED_AT = 1_000;
+    private static final int LOOKED_AT = 5_000;
+
+    /** The same for a search, which also decodes their metadata. */
+    private static final int SEARCHED = 1_000;
 
     /** The steps after which a page ends, full or not. The last step in a partition does not count. */
-    private static final int STEPS_MAX = 100;
+    private static final int STEPS_MAX = 20;
 
     /** A prefix with more accounts than these fills a page quickly without the index. */
     private static final int INDEXED_MAX = 1 << 16;
@@ -126,8 +129,9 @@ public final class AccountList implements Plan<Wallets> {
             Map<Integer, Id128> striped = new TreeMap<>();
             long generation = (long) Lineage.generation(now.partition()) << GENERATION_SHIFT;
             SearchText text = new SearchText(search);
-            long[] numbers = candidates(state).limit(LOOKED_AT + 1).toArray();
-            for (int i = 0; i < Math.min(LOOKED_AT, numbers.length); i++) {
+            int most = search.isEmpty() ? LOOKED_AT : SEARCHED;
+            long[] numbers = candidates(state).limit(most + 1).toArray();
+            for (int i = 0; i < Math.min(most, numbers.length); i++) {
                 long number = numbers[i];
                 Optional<WalletAccount> account = state.numbered(number)
                         .filter(one -> isWanted(one.profile(), state, now) && matches(one.profile(), text, state));
@@ -142,8 +146,7 @@ public final class AccountList implements Plan<Wallets> {
                     accounts.add(WalletDocuments.account(state, account.get(), now));
                 }
             }
-            return new Part(
-                    accounts, striped, generation | (numbers.length > LOOKED_AT ? numbers[LOOKED_AT] : 0), false);
+            return new Part(accounts, striped, generation | (numbers.length > most ? numbers[most] : 0), false);
         }
 
         /** The numbers from {@code first} on that may have the prefix, in their order. */
