@@ -23,6 +23,6 @@ class ResultCodesTest {
                 }
             }
         }
-        assertEquals(15, known.size(), () -> "transfers and scores have " + known);
+        assertEquals(16, known.size(), () -> "transfers and scores have " + known);
     }
 }

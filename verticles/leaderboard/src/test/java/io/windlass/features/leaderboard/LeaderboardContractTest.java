@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.spi.ranks.SortedSets;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,12 @@ class LeaderboardContractTest {
 
     @Seeds(12)
     void anEventThatHasLeftMemoryIsRecalled(long seed) {
-        assertTrue(FeatureContract.checkAgeing(feature, seed, 4_000) > 1, "nothing has left");
+        // Few random reports find their leaderboard and its season, so they are drawn more often.
+        var endpoints = feature.endpoints().stream()
+                .flatMap(one -> Collections.nCopies(one.id().isPresent() ? 20 : 1, one).stream())
+                .toList();
+
+        assertTrue(FeatureContract.checkAgeing(feature, endpoints, seed, 4_000) > 1, "nothing has left");
     }
 
     @Test

@@ -303,6 +303,19 @@ class ArchivedPaymentsTest {
         }
         Map<String, Long> rows = archiving.node.counts();
         Payments.ARCHIVE.all().forEach(inFiles -> rows.remove(inFiles.name()));
+        rows.remove("payment-volumes");
         return rows;
+    }
+
+    @Test
+    void theSumsOfPaymentsStopGrowingAfterTwoDays() {
+        List<Long> rows = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            archiving.sell("sum" + i, "sum" + i);
+            rows.add(archiving.node.counts().get("payment-volumes"));
+            archiving.pass(Duration.ofHours(12));
+        }
+        assertEquals(4, rows.get(4) - 1, "four quarters of an hour beside the beginning");
+        assertEquals(rows.get(4), rows.get(7));
     }
 }

@@ -77,8 +77,14 @@ class SplitPaymentsTest {
         int events = shop.node.log().size();
 
         assertEquals(
-                Set.of("payment-archive-names", "payment-archive-pages", "payment-archive-roots", "payment-serials"),
+                Set.of(
+                        "payment-archive-names",
+                        "payment-archive-pages",
+                        "payment-archive-roots",
+                        "payment-serials",
+                        "payment-volumes"),
                 shop.node.counts().keySet());
+        assertEquals(1, shop.node.counts().get("payment-volumes"), "only the beginning of the sums");
         assertEquals(List.of(), shop.pass(Duration.ofDays(2)));
         assertEquals(events, shop.node.log().size());
     }

@@ -138,13 +138,17 @@ public final class FeatureContract {
      * tables in files; returns the number of files.
      */
     public static <S> int checkAgeing(Feature<S> feature, long seed, int steps) {
+        return checkAgeing(feature, feature.endpoints(), seed, steps);
+    }
+
+    /** The same with a list in which an endpoint may stand several times. */
+    public static <S> int checkAgeing(Feature<S> feature, List<Endpoint<S>> endpoints, long seed, int steps) {
         LiveRun<S> young = new LiveRun<>(feature);
         LiveRun<S> old = new LiveRun<>(feature, true, LiveRun.PARTITION);
         RequestGenerator ofYoung = new RequestGenerator(feature, seed);
         RequestGenerator ofOld = new RequestGenerator(feature, seed);
         Random random = new Random(seed);
         for (int i = 0; i < steps; i++) {
-            List<Endpoint<S>> endpoints = feature.endpoints();
             Endpoint<S> endpoint = endpoints.get(random.nextInt(endpoints.size()));
             if (endpoint.verb() instanceof Verb.Single<S>) {
                 Optional<String> expected = call(young, ofYoung, endpoint).map(JsonText::of);
