@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * The count and the sum of the amounts of each tenant and unit, for each quarter of an hour of the last two days. Every
- * time zone has its midnight at such a quarter. A quarter takes the row of the one two days before it.
+ * time zone has its midnight at such a quarter. The first amount of a quarter removes the expired ones.
  *
  * <pre>
  *   0 tenant 32 | unit 16 | place in the ring, from 1   1 quarter since 1970   2 count   3-4 sum, high and low
@@ -65,14 +65,27 @@ public final class RecentSums {
             return;
         }
         long quarter = timeNanos / QUARTER_NANOS;
-        long key = (long) tenant << Integer.SIZE | (long) unit << Short.SIZE | (quarter % QUARTERS + 1);
+        long ring = (long) tenant << Integer.SIZE | (long) unit << Short.SIZE;
+        long key = ring | (quarter % QUARTERS + 1);
         long[] row = rows.find(Key.of(key))
                 .filter(kept -> kept[QUARTER] >= quarter)
                 .orElseGet(() -> new long[] {key, quarter, 0, 0, 0});
         if (row[QUARTER] == quarter) {
+            if (row[COUNT] == 0) {
+                removeUntil(ring, quarter - QUARTERS);
+            }
             long low = row[LOW] + sum;
             int carry = (sum < 0 ? -1 : 0) + (Long.compareUnsigned(low, sum) < 0 ? 1 : 0);
             rows.put(new long[] {key, quarter, row[COUNT] + count, row[HIGH] + carry, low});
+        }
+    }
+
+    private void removeUntil(long ring, long lastQuarter) {
+        for (int place = 1; place <= QUARTERS; place++) {
+            Key key = Key.of(ring | place);
+            if (rows.word(key, QUARTER, Long.MAX_VALUE) <= lastQuarter) {
+                rows.remove(key);
+            }
         }
     }
 
