@@ -7,14 +7,10 @@ import io.windlass.features.payment.refunds.RefundOrder;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Serials;
 import io.windlass.features.queue.QueueFeature;
-import io.windlass.features.queue.groups.Take;
-import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Spreads;
-import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Range;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicConfig;
-import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.AddLogs;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ClaimMessageIds;
@@ -213,8 +209,6 @@ final class ContractScripts {
                 "0");
         run.call("DELETE /v1/topics/{topic}/dead-letters", "topic", "t");
         run.call("POST /v1/groups/{group}/leave", "group", "g", "member", "m");
-        run.submit(new Take(
-                new Group.Id(0, "old"), "", List.of(new Portion("t", new TopicPartition.Id(1, 0), 0, 1, 0, true)), 1));
         run.submit(new ClaimMessageIds(new Topic.Id(0, "t"), List.of(new ClaimMessageIds.Claim(new Id128(1, 2), 0))));
     }
 
