@@ -34,6 +34,7 @@ public interface Fact {
     int STRIPES_CHOSEN = 0x01B8;
     int CLAIMED = 0x01C0;
     int CHECKPOINTS_BEGUN = 0x01C5;
+    int VOLUMES_BEGUN = 0x01E9;
     int REVERSALS_ARCHIVED = 0x01C9;
     int INDEXED = 0x01CD;
     int FORMAT_RAISED = 0x0F82;
@@ -362,6 +363,7 @@ public interface Fact {
                 || type >>> 8 == PAYMENT
                 || type == CLAIMED
                 || type == CHECKPOINTS_BEGUN
+                || type == VOLUMES_BEGUN
                 || type == REVERSALS_ARCHIVED
                 || type == INDEXED
                 || type == STRIPED
