@@ -4,10 +4,12 @@ import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.score.ScoreType;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Result.Member;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.field.TimeType;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +21,8 @@ final class LeaderboardResults {
     private static final Member ID = Member.of(LeaderboardFields.ID);
     private static final Member USER = Member.of(LeaderboardFields.USER);
     private static final Result.Shape POINTS = new Result.Value(new ScoreType(), "990");
+    private static final Result.Shape TIME =
+            new Result.Value(new TimeType(FieldType.INVALID_FIELD), "2026-11-22T09:00:00.000000001Z");
     private static final Member SCORE = Member.of("score", POINTS);
     private static final Member POSITION = Member.of("position", Shapes.position());
     private static final Member SUBSCORE = Member.of("subscore", Shapes.whole(Long.MIN_VALUE, 0));
@@ -58,7 +62,7 @@ final class LeaderboardResults {
     static final Result REVOKED =
             Result.of(USER, SCORE.orNull(), SUBSCORE.orNull(), POSITION.usually(), RANK.usually());
 
-    static final Result HISTORY = trail(SCORE, SUBSCORE, POSITION, Member.of("reported_at", Shapes.time()));
+    static final Result HISTORY = trail(SCORE, SUBSCORE, POSITION, Member.of("reported_at", TIME));
 
     static final Result REVOCATIONS = trail(
             USER,
@@ -69,7 +73,7 @@ final class LeaderboardResults {
             Member.of("from", Shapes.position()),
             Member.of(LeaderboardFields.REASON),
             POSITION,
-            Member.of("revoked_at", Shapes.time()));
+            Member.of("revoked_at", TIME));
 
     static final Result SEASONS = RecordEndpoint.result(BoardAnswers.Seasons.class);
     static final Result TOP = Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
