@@ -32,7 +32,7 @@ public final class WaitingPolls implements RecordFollower<TopicPartition> {
     /** The row that the next one to enter replaces. */
     private Optional<TopicPartition> replaced = Optional.empty();
 
-    /** What a poll waits for. */
+    /** The lanes in which a poll waits for messages. */
     public record Subscription(Id128 group, Sharing share, List<TopicPartition.Id> lanes) {}
 
     private record Scan(long from, long beganAtNanos) {}

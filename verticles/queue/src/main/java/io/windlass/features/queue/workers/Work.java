@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a log has for a member.
+ * The work that a log has for a member.
  *
  * @param preparations commands that make further messages ready, and go before a {@link Claim}
  * @param lanes those with messages for the member, the most urgent first
