@@ -130,7 +130,7 @@ class PushedEventsIT {
     }
 
     @Test
-    void aNodeWithoutAReplicaStreamsToo() throws IOException {
+    void aNodeWithoutAReplicaStreamsTooAndWaitsWhileThePartitionIsUnavailable() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(data, 3, "peers.replicas=1", "groups.money.partitions=1")) {
             List<OpenEvents> streams = Stream.of(1, 2, 3)
                     .map(node -> new OpenEvents(nodes.client(node), ""))
@@ -138,6 +138,16 @@ class PushedEventsIT {
             open(nodes.client(1));
             trade(nodes.client(2));
             assertAllEqualPages(streams);
+            int holder = nodes.cluster(1).at("/partitions/0/leader").asInt();
+            Client other = nodes.client(holder % 3 + 1);
+            nodes.stop(holder);
+            // The stream has been refused too by the time of the second answer.
+            other.get("/v1/events").expect(503);
+            other.get("/v1/events").expect(503);
+            nodes.start(holder);
+            Await.until(
+                    () -> post(other, "/v1/transfers", leg("cy", "dee", "1")).status() == 200);
+            assertAllEqualPages(List.of(streams.get(holder % 3)));
             streams.forEach(OpenEvents::close);
         }
     }

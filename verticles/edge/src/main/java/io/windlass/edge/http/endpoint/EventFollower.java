@@ -10,6 +10,7 @@ import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.stream.PushedStream;
 import io.windlass.edge.stream.StreamThread;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
@@ -24,6 +25,7 @@ import java.util.Optional;
  */
 public final class EventFollower<S> {
     private static final Backoff BACKOFF = new Backoff(10, 320);
+    private static final int UNAVAILABLE = 503;
 
     private final EndpointHandler<S> handler;
     private final ListPages pages;
@@ -47,8 +49,8 @@ public final class EventFollower<S> {
         /** Sends pushed rows, which are overwritten after {@code then}. */
         void rows(Sink rows, Runnable then);
 
-        /** Whether a page is asked for again after {@code problem}. */
-        boolean retries(Problem problem);
+        /** Whether the client has been told that its stream is open. */
+        boolean isOpen();
 
         /** Ends the stream. */
         void fail(Problem problem);
@@ -104,12 +106,17 @@ public final class EventFollower<S> {
                 },
                 problem -> {
                     onEnd.run();
-                    if (output.retries(problem)) {
+                    if (output.isOpen() && isTransient(problem)) {
                         poll(false);
                     } else {
                         fail(problem);
                     }
                 });
+    }
+
+    /** A split or an election passes. The client of a node that is out of sync should ask another node. */
+    private static boolean isTransient(Problem problem) {
+        return problem.status() == UNAVAILABLE && !problem.detail().equals(Unavailable.OUT_OF_SYNC.detail());
     }
 
     private void followPartitions(EventFilter<S> own) {

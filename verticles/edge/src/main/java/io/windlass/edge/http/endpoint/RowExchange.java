@@ -216,8 +216,8 @@ final class RowExchange {
         }
 
         @Override
-        public boolean retries(Problem problem) {
-            return false;
+        public boolean isOpen() {
+            return hasBegun;
         }
 
         @Override

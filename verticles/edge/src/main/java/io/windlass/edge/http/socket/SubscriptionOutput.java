@@ -7,13 +7,10 @@ import io.windlass.edge.http.endpoint.ListedRows;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Reply;
 
 /** Sends the events of one subscription as messages. Used on the connection's event loop. */
 final class SubscriptionOutput implements EventFollower.Output {
-    private static final int UNAVAILABLE = 503;
-
     private final String id;
     private final Runnable onFailure;
     private final Subscriptions.Outlet outlet;
@@ -57,8 +54,8 @@ final class SubscriptionOutput implements EventFollower.Output {
     }
 
     @Override
-    public boolean retries(Problem problem) {
-        return problem.status() == UNAVAILABLE && !problem.detail().equals(Unavailable.OUT_OF_SYNC.detail());
+    public boolean isOpen() {
+        return true;
     }
 
     @Override
