@@ -28,6 +28,8 @@ class MoneyFlowTest {
         "top-up, 5.00, xb:1.00 bf:10% bs:rest, 6.00, 14.50, 10.50",
         "top-up without a rest, 5.00, xb:1.00 bf:10% bs:90%, 6.00, 14.50, 10.50",
         "escrow, 5.00, bf:100% fx:10% fs:rest, 5.00, 14.50, 10.00",
+        "escrow beside a fee, 5.00, bf:90% bx:10% fs:rest, 5.00, 14.50, 10.00",
+        "top-up beside a coupon, 5.00, xb:1.00 xs:1.00 bs:rest, 7.00, 15.00, 10.00",
         "chain, 5.00, bx:100% xf:100% fs:rest, 5.00, 15.00, 10.00",
         "payout of odd cents, 0.07, bf:10% bs:90% sx:rest, 9.93, 10.00, 10.01",
         "no tax, 5.00, bx:0.00 bf:10% bs:rest, 5.00, 14.50, 10.50"
@@ -47,6 +49,36 @@ class MoneyFlowTest {
     void aCouponBeforeThePlatformsFeeLowersThePrice() {
         has(pay("5.00", leg("fs:1.00"), leg("bf:10%"), leg("bs:rest")), "SUCCEEDED");
         posted("6.00", "14.50", "9.50");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"xb:5.00 xf:0.15 bs:rest", "xb:2.00 xf:0.06 bs:rest", "bf:100% bx:5% fs:rest"})
+    void aFeeBesideATopUpOrAnEscrowIsNotTakenOffTheRest(String legs) {
+        has(pay("5.00", Stream.of(legs.split(" ", -1)).map(MoneyFlowTest::leg).toArray()), "invalid-field legs");
+        posted("10.00", "10.00", "10.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, fs", "4, fs", "1, xs", "4, xs", "4, xb"})
+    void aGroupUsesItsIdForAPayerWhoseShareIsNothing(int partitions, String voucher) {
+        wallet = new PartitionedWallet(partitions).funded();
+        List<Object> legs = List.of(leg(voucher + ":5.00"), leg("bs:0%"));
+        Map<String, Object> order = Map.of("transaction_id", "g", "amount", "5.00", "legs", legs);
+        wallet.call("POST /v1/transfers/group", order);
+        wallet.carryAll();
+
+        has(wallet.call("POST /v1/transfers/group", order), "SUCCEEDED");
+        has(wallet.transfer("g", in(1), in(2), "5.00"), "idempotency-mismatch");
+        has(wallet.finish("g", leg("bs:4.00"), leg("bf:1.00")), "idempotency-mismatch");
+        has(
+                wallet.call("GET /v1/transfers/{transaction_id}", Map.of("transaction_id", "g", "from_account", in(1))),
+                "SUCCEEDED",
+                "'amount':'0.00'");
+        wallet.call(
+                "POST /v1/transfers/{transfer_id}/reverse",
+                Map.of("transfer_id", "g", "from_account", in(1), "transaction_id", "r"));
+        wallet.checkRest();
+        posted("10.00", "10.00", "10.00");
     }
 
     @Test

@@ -1,14 +1,13 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.api.LegsType.Wanted;
+import io.windlass.features.wallet.api.MoneyFlow.LegRoles;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.HoldLookup;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.ClaimIds;
-import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -17,7 +16,6 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -27,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reads the holds that a group captures, divides its amount, and submits it. Used for one request. */
@@ -36,6 +33,9 @@ final class GroupDraft implements Plan<Wallets> {
             FieldType.INVALID_FIELD,
             "reference",
             "the holds have different references: capture them apart, or give the group its own");
+
+    /** The number of the partition of money while there is only one. */
+    private static final int ONLY_PARTITION = 1;
 
     private final Request request;
     private final CommandId id;
@@ -98,9 +98,9 @@ final class GroupDraft implements Plan<Wallets> {
                 legs.stream().filter(leg -> Split.counts(leg.op())).toList(), leg -> payees.get(leg.index()));
         List<String> dividers = request.find(Split.TOTAL).isPresent() ? flow.dividers() : List.of();
         return dividers.stream()
-                .map(divider -> Split.of(request, legs, flow.noShares(divider)))
+                .map(divider -> Split.of(request, legs, flow.roles(divider)))
                 .reduce((first, next) -> first instanceof Read.Bad<?> && next instanceof Read.Good<?> ? next : first)
-                .orElseGet(() -> Split.of(request, legs, leg -> false));
+                .orElseGet(() -> Split.of(request, legs, LegRoles.ALL_SHARES));
     }
 
     private String receiver(Wanted leg) {
@@ -116,7 +116,7 @@ final class GroupDraft implements Plan<Wallets> {
         boolean mayDiffer = why instanceof Malformed
                 || (why instanceof Rejected no && no.rejection() == WalletRejection.IDEMPOTENCY_MISMATCH);
         if (!mayDiffer
-                || !(Split.of(request, legs, leg -> false) instanceof Read.Good<List<Wanted>> counted)
+                || !(Split.of(request, legs, LegRoles.ALL_SHARES) instanceof Read.Good<List<Wanted>> counted)
                 || counted.equals(divide())) {
             return Plan.refuse(why);
         }
@@ -136,41 +136,27 @@ final class GroupDraft implements Plan<Wallets> {
                 .map(uses -> uses.stream().anyMatch(sequence -> sequence != 0));
     }
 
-    /** The stored group lacks the payers who pay nothing, so a new one is refused here if they have used its id. */
-    private Step<Wallets, Answer> checkIdlePayers(List<String> paying, int partitions) {
-        List<String> idle =
-                payers(legs).stream().filter(payer -> !paying.contains(payer)).toList();
-        if (idle.isEmpty() || !request.writes(5)) {
-            return Plan.done(Plan.OK);
-        }
-        return isIdUsed(paying.get(0), partitions)
-                .then(isRetry -> isRetry
-                        ? Plan.done(Plan.OK)
-                        : Plan.each(idle, payer -> refuseIfUsed(payer, partitions))
-                                .then(() -> claim(paying.get(0))));
-    }
-
-    private Step<Wallets, Answer> refuseIfUsed(String payer, int partitions) {
-        return isIdUsed(payer, partitions)
-                .then(isUsed -> isUsed ? Plan.refuse(WalletRejection.IDEMPOTENCY_MISMATCH) : Plan.done(Plan.OK));
-    }
-
-    /** Decides a race between divisions among the same payers. No account has their joined name. */
-    private Step<Wallets, Answer> claim(String owner) {
-        int tenant = request.tenant();
-        String all = String.join(" ", new TreeSet<>(payers(legs)));
-        IdClaim claim = new IdClaim(Wallets.name(tenant, all), id.value(), Wallets.name(tenant, owner), 0);
-        return Plan.submit(Route.of(tenant, id.words()), new ClaimIds(List.of(claim)));
+    /** The payers whose shares are nothing. The stored group lacks them, but its id counts for them too. */
+    private List<String> idlePayers(List<Wanted> kept) {
+        List<String> paying = payers(kept);
+        return payers(legs).stream()
+                .filter(payer -> request.writes(5) && !paying.contains(payer))
+                .toList();
     }
 
     private Step<Wallets, Answer> submit(Read<List<Wanted>> divided, int partitions) {
-        Read<Verb.Intent<Wallets>> intent = divided.then(
+        List<String> idle = divided instanceof Read.Good<List<Wanted>> good ? idlePayers(good.value()) : List.of();
+        Read<Verb.Intent<Wallets>> read = divided.then(
                         kept -> request.writes(5) ? Read.good(referenced(kept)) : withoutGaps(kept))
-                .then(kept -> GroupEndpoint.intent(request, kept, reference));
-        return intent instanceof Read.Bad<Verb.Intent<Wallets>> bad
-                ? Plan.refuse(bad.why())
-                : checkIdlePayers(payers(((Read.Good<List<Wanted>>) divided).value()), partitions)
-                        .then(() -> Plan.submit(((Read.Good<Verb.Intent<Wallets>>) intent).value()));
+                .then(kept -> GroupEndpoint.intent(request, kept, idle, reference));
+        if (read instanceof Read.Bad<Verb.Intent<Wallets>> bad) {
+            return Plan.refuse(bad.why());
+        }
+        Verb.Intent<Wallets> intent = ((Read.Good<Verb.Intent<Wallets>>) read).value();
+        // The plan of the intent claims the id for idle payers, and a single partition would skip it.
+        return partitions == 1 && !idle.isEmpty()
+                ? intent.spread().orElseThrow().apply(ONLY_PARTITION).begin(partitions)
+                : Plan.submit(intent);
     }
 
     /** The holds that a group places keep its reference. */

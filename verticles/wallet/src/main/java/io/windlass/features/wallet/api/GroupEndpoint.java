@@ -80,7 +80,8 @@ final class GroupEndpoint {
         return Read.good(new GroupDraft(request, request.get(LEGS)));
     }
 
-    static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all, Optional<String> reference) {
+    static Read<Verb.Intent<Wallets>> intent(
+            Request request, List<LegsType.Wanted> all, List<String> idlePayers, Optional<String> reference) {
         CommandId id = CommandId.of(request.get(WalletFields.GROUP_ID));
         boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
         List<HoldLeg> legs = new ArrayList<>();
@@ -113,7 +114,7 @@ final class GroupEndpoint {
                                 .datedBy(request)
                                 .ofLeg(all.get(0).remark())));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
-        GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
+        GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, idlePayers, isAwaited);
         return Read.good(
                 legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)
                         ? group.ofTransfers(

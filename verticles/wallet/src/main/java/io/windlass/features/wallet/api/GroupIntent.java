@@ -26,9 +26,10 @@ import java.util.function.IntUnaryOperator;
  * Places the legs of a group in their partitions; that of the first leg coordinates.
  *
  * @param routes one for each leg
+ * @param idlePayers those whose shares are nothing, so that they have no leg
  * @param isAwaited whether the client waits for the final outcome
  */
-record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean isAwaited) {
+record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, List<String> idlePayers, boolean isAwaited) {
     Verb.Intent<Wallets> ofTransfers(List<Transfer> transfers) {
         return ofTransfers(transfers, place -> place);
     }
@@ -41,6 +42,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 catalog,
                 id,
                 payers,
+                idlePayers,
                 Optional.of(transfers.get(0)),
                 intent(places -> new GroupTransfer(legs(transfers, index, places), waits(places), false)));
         return request.spread(first -> partitions ->
@@ -54,6 +56,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 catalog,
                 id,
                 payers,
+                idlePayers,
                 group.routedBy(),
                 intent(places -> new HoldGroup(id, tenant(), placed(legs, places), waits(places))));
         return request.spread(first -> partitions -> new RemotePayers(group.spent(), routes, partitions)
@@ -74,6 +77,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                                 catalog,
                                 id,
                                 request.payers(),
+                                idlePayers,
                                 request.routedBy(),
                                 new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, group.isAwaited())))
                         .begin(partitions, first))

@@ -25,22 +25,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * Runs a request whose id counts for payers outside the partition that decides it: an {@link
  * IdGuard} first, then the request, or else its comparison with the one that has the id.
  *
  * @param payers each once; the outcome is stored under the first one
+ * @param idlePayers further ones, which the command does not name
  * @param routedBy see {@link IdUse}
  */
 record GuardedRequest(
-        Catalog catalog, CommandId id, List<String> payers, Optional<Transfer> routedBy, Verb.Intent<Wallets> intent) {
+        Catalog catalog,
+        CommandId id,
+        List<String> payers,
+        List<String> idlePayers,
+        Optional<Transfer> routedBy,
+        Verb.Intent<Wallets> intent) {
 
     /** The intent of a transfer, guarded if its payer is striped. */
     static Verb.Intent<Wallets> of(Catalog catalog, Transfer transfer, Verb.Intent<Wallets> intent) {
         return catalog.isStriped(transfer.from().name())
                 ? new GuardedRequest(
-                                catalog, transfer.id(), List.of(transfer.from().text()), Optional.of(transfer), intent)
+                                catalog,
+                                transfer.id(),
+                                List.of(transfer.from().text()),
+                                List.of(),
+                                Optional.of(transfer),
+                                intent)
                         .guarded()
                 : intent;
     }
@@ -61,12 +73,12 @@ record GuardedRequest(
         IdUse use = new IdUse(
                 id,
                 intent.route().deciding().partition(partitions).orElseThrow(),
-                payers.stream()
-                        .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions))
+                Stream.concat(payers.stream(), idlePayers.stream())
+                        .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions, idlePayers.contains(payer)))
                         .toList(),
                 routedBy);
         Step<Wallets, Answer> execute = Plan.submit(intent);
-        if (use.payers().stream().allMatch(payer -> !payer.isStriped() && payer.home() == use.partition())) {
+        if (use.payers().stream().noneMatch(payer -> payer.isStriped() || use.needsClaim(payer))) {
             return execute;
         }
         IdGuard guard = new IdGuard(List.of(use), partitions, first);

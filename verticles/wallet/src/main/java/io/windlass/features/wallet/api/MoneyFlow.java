@@ -26,8 +26,17 @@ record MoneyFlow(List<Wanted> legs, Function<Wanted, String> receiver) {
                 .toList();
     }
 
-    /** Matches the legs that are no shares: they fund {@code divider}, or pass on what they receive. */
-    Predicate<Wanted> noShares(String divider) {
+    /**
+     * The parts that the legs play for one dividing payer.
+     *
+     * @param isNoShare matches the legs that fund that payer, or pass on what they receive
+     * @param funding the legs that must bring in the whole amount; empty if the payer may add its own money
+     */
+    record LegRoles(Predicate<Wanted> isNoShare, List<Wanted> funding) {
+        static final LegRoles ALL_SHARES = new LegRoles(leg -> false, List.of());
+    }
+
+    LegRoles roles(String divider) {
         Set<String> paying = reach(divider, receiver, MoneyFlow::payer);
         paying.removeAll(reach(divider, MoneyFlow::payer, receiver));
         paying.add(divider);
@@ -35,8 +44,24 @@ record MoneyFlow(List<Wanted> legs, Function<Wanted, String> receiver) {
                 .map(MoneyFlow::payer)
                 .filter(one -> credits(one).findAny().isEmpty())
                 .forEach(paying::add);
-        return leg -> !payer(leg).equals(divider)
+        Predicate<Wanted> isNoShare = leg -> !payer(leg).equals(divider)
                 && (paying.contains(receiver.apply(leg)) || !(paying.contains(payer(leg)) || isCoupon(leg)));
+        List<Wanted> funding = legs.stream()
+                .filter(leg -> !payer(leg).equals(divider))
+                .filter(leg -> !isNoShare.test(leg)
+                        || (paying.contains(payer(leg)) && receiver.apply(leg).equals(divider)))
+                .toList();
+        boolean isRestInDoubt = legs.stream().anyMatch(Wanted::isRest)
+                && funding.stream().filter(isNoShare.negate()).anyMatch(share -> mayComeOnTop(share, paying));
+        return new LegRoles(isNoShare, isRestInDoubt ? funding : List.of());
+    }
+
+    /** Whether a share may be a fee on top of the amount: its payer also funds the paying side. */
+    private boolean mayComeOnTop(Wanted share, Set<String> paying) {
+        return credits(receiver.apply(share)).noneMatch(Wanted::isRest)
+                && paying.stream()
+                        .flatMap(this::credits)
+                        .anyMatch(leg -> payer(leg).equals(payer(share)));
     }
 
     /** Whether a leg pays the receiver of the rest before its own payer has received anything. */

@@ -214,7 +214,7 @@ final class ReversalDraft {
             }
         }
         return Plan.submit(new GroupIntent(
-                        Catalog.of(request), id, legs.stream().map(this::route).toList(), true)
+                        Catalog.of(request), id, legs.stream().map(this::route).toList(), List.of(), true)
                 .ofTransfers(legs));
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.api.LegsType.Wanted;
+import io.windlass.features.wallet.api.MoneyFlow.LegRoles;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -18,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Divides the amount of a group among its transfers and captures, by the largest remainder method. */
@@ -63,12 +63,8 @@ final class Split {
                 : Read.good(leg);
     }
 
-    /**
-     * The legs with their amounts, without those that get nothing.
-     *
-     * @param passesOn matches the legs that are no shares of the total
-     */
-    static Read<List<Wanted>> of(Request request, List<Wanted> legs, Predicate<Wanted> passesOn) {
+    /** The legs with their amounts, without those that get nothing. */
+    static Read<List<Wanted>> of(Request request, List<Wanted> legs, LegRoles roles) {
         if (request.find(TOTAL).isEmpty()) {
             return request.find(CURRENCY).isPresent() || legs.stream().anyMatch(Wanted::isRelative)
                     ? invalid("amount", "percent, rest and currency need the amount of the group")
@@ -87,12 +83,12 @@ final class Split {
         return Catalog.of(request)
                 .find(codes.get(0))
                 .map(money -> Amounts.positive("amount", request.find(TOTAL).orElseThrow(), money)
-                        .then(total -> new Split(request.tenant(), total, money, legs).divide(passesOn)))
+                        .then(total -> new Split(request.tenant(), total, money, legs).divide(roles)))
                 .orElseGet(() ->
                         Read.bad(Amounts.UNKNOWN_CURRENCY, "currency", codes.get(0) + " is not a known currency"));
     }
 
-    private Read<List<Wanted>> divide(Predicate<Wanted> passesOn) {
+    private Read<List<Wanted>> divide(LegRoles roles) {
         List<Wanted> paying = new ArrayList<>();
         Map<String, List<Wanted>> passedOn = new TreeMap<>();
         for (Wanted leg : legs.stream().filter(one -> counts(one.op())).toList()) {
@@ -101,12 +97,18 @@ final class Split {
                 return new Read.Bad<>(bad.why());
             }
             shares[leg.index()] = ((Read.Good<BigDecimal>) share).value();
-            if (passesOn.test(leg)) {
+            if (roles.isNoShare().test(leg)) {
                 passedOn.computeIfAbsent(leg.text(WalletFields.FROM), payer -> new ArrayList<>())
                         .add(leg);
             } else {
                 paying.add(leg);
             }
+        }
+        if (!roles.funding().isEmpty() && sum(roles.funding()).compareTo(BigDecimal.valueOf(total)) != 0) {
+            return invalid(
+                    "legs",
+                    "an account funds the payer of the rest and also pays a third party, so the rest is unclear:"
+                            + " give each leg an amount, and the group none");
         }
         for (List<Wanted> ofPayer : passedOn.values()) {
             if (ofPayer.stream().anyMatch(Wanted::isRest) || sum(ofPayer).compareTo(BigDecimal.valueOf(total)) > 0) {

@@ -128,7 +128,7 @@ public final class IdGuard {
     private void addClaims(Watched watched, Map<Integer, List<IdClaim>> byHome) {
         IdUse use = watched.use;
         List<IdUse.Payer> missing = use.payers().stream()
-                .filter(payer -> payer.home() != use.partition() && !watched.claimed.contains(payer.name()))
+                .filter(payer -> use.needsClaim(payer) && !watched.claimed.contains(payer.name()))
                 .toList();
         if (!missing.isEmpty() && use.payers().size() > 1) {
             // Two orders of the same legs would otherwise claim each other's first payer, and both

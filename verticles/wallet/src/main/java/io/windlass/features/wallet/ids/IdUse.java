@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request's use of its id, in a group of several partitions.
+ * A request's use of its id.
  *
  * @param partition the index of the partition that decides the request
  * @param payers each once; the outcome is stored under the first one
@@ -22,20 +22,27 @@ public record IdUse(CommandId id, int partition, List<Payer> payers, Optional<Tr
      *
      * @param home the index of the partition of its name
      * @param affinity see {@link Catalog#affinity}
+     * @param isIdle whether it pays nothing, so that the command does not name it
      */
-    public record Payer(Id128 name, int home, boolean isStriped, Optional<Id128> affinity) {
+    public record Payer(Id128 name, int home, boolean isStriped, Optional<Id128> affinity, boolean isIdle) {
         public Payer(Id128 name, int home, boolean isStriped) {
-            this(name, home, isStriped, Optional.empty());
+            this(name, home, isStriped, Optional.empty(), false);
         }
 
-        public static Payer of(Catalog catalog, int tenant, String accountId, int partitions) {
+        public static Payer of(Catalog catalog, int tenant, String accountId, int partitions, boolean isIdle) {
             Id128 name = Wallets.name(tenant, accountId);
             return new Payer(
                     name,
                     catalog.route(tenant, accountId).partition(partitions).orElseThrow(),
                     catalog.isStriped(name),
-                    catalog.affinity(tenant, accountId));
+                    catalog.affinity(tenant, accountId),
+                    isIdle);
         }
+    }
+
+    /** Whether the edge must claim the id for a payer, because the deciding partition cannot. */
+    public boolean needsClaim(Payer payer) {
+        return payer.isIdle || payer.home != partition;
     }
 
     Id128 owner() {
