@@ -102,10 +102,11 @@ final class HostSetup {
             nodes.add(withPort(node.contains("=") ? node : usual + "=" + node));
         }
         stored.check(name(nodes.get(0)), true);
-        GroupCounts.partitions(data()).stream()
-                .collect(Collectors.groupingBy(GroupKind::having, Collectors.counting()))
-                .forEach(
-                        (kind, count) -> kind.partitions().ifPresent(setting -> reader.put(setting, count.toString())));
+        for (int partition : GroupCounts.partitions(data())) {
+            GroupKind kind = GroupKind.having(partition);
+            String founded = Integer.toString(GroupCounts.founded(data(), kind));
+            kind.partitions().ifPresent(setting -> reader.put(setting, founded));
+        }
         reader.put(Setting.NODE_ID, name(nodes.get(0)));
         reader.put(Setting.PEERS_NODES, String.join(",", nodes));
         suggest(Setting.PEERS_REPLICAS, "3");

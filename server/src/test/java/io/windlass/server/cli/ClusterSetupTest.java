@@ -72,6 +72,19 @@ class ClusterSetupTest {
     }
 
     @Test
+    void aNodeThatHasSplitInvitesWithTheCountsOfItsFirstStart() throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("a/data")).resolve("groups"),
+                "money=3\nqueue=1\nmoney.splits=1\nqueue.splits=2\n");
+
+        on("b", "join", init()).done();
+
+        Settings joined = new SettingsReader().file(file("b")).settings();
+        assertEquals("3", joined.text(Setting.GROUPS_MONEY_PARTITIONS));
+        assertEquals("1", joined.text(Setting.GROUPS_QUEUE_PARTITIONS));
+    }
+
+    @Test
     void mistakesAreRefusedAndTheirRemediesWork() throws IOException {
         on("a", "init", "x", "x", "y").refused(2, "twice");
         String token = init();
