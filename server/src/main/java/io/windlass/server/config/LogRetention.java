@@ -3,6 +3,7 @@ package io.windlass.server.config;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
 import java.time.Duration;
 
 /**
@@ -29,6 +30,10 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
             case AUTO -> isInherited ? 0 : LIVE_DAYS;
             default -> settings.number(Setting.GROUPS_LIVE_DAYS, 0, NUMBER_MAX);
         };
+        if (live > 0 && !settings.isDefault(Setting.GROUPS_LIVE_DAYS) && !settings.isDefault(Setting.REDIS_SERVER)) {
+            throw new SettingsException(
+                    "groups.live.days would delete events that fill an empty redis.server: remove one of the two");
+        }
         long archive = switch (settings.text(Setting.LOG_ARCHIVE_DAYS)) {
             case AUTO -> isInherited ? NEVER : ARCHIVE_DAYS * DAY_NANOS;
             case "never" -> NEVER;
