@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  *   end 4d5e6f70                                                  CRC32C of everything before
  * </pre>
  *
- * <p>In a repository the first line has the version 3, a line {@code cluster ID} follows the
+ * <p>In a repository the first line has the version 3, a line {@code cluster ID [BEGAN]} follows the
  * positions, and each file is followed by the lines of its chunks.
  *
  * @param moment the point in time of the backup, in ISO 8601
@@ -55,8 +55,23 @@ record BackupManifest(String moment, String positions, List<Written> files, Opti
      *
      * @param cluster the id of the cluster whose data it is
      * @param chunks of each file, by path
+     * @param began the time at which the backup began, if its id has a later one
      */
-    record Stored(String cluster, Map<String, List<StoredChunk>> chunks) {}
+    record Stored(String cluster, Map<String, List<StoredChunk>> chunks, Optional<Instant> began) {
+        Stored(String cluster, Map<String, List<StoredChunk>> chunks) {
+            this(cluster, chunks, Optional.empty());
+        }
+
+        private String line() {
+            return "cluster " + cluster + began.map(time -> " " + time).orElse("") + "\n";
+        }
+
+        private static Stored parse(String line, Map<String, List<StoredChunk>> chunks) {
+            String[] words = line.split(" ", -1);
+            return new Stored(
+                    words[1], chunks, words.length > 2 ? Optional.of(Instant.parse(words[2])) : Optional.empty());
+        }
+    }
 
     /** The manifest of a directory. */
     BackupManifest(String moment, String positions, List<Written> files) {
@@ -103,7 +118,7 @@ record BackupManifest(String moment, String positions, List<Written> files, Opti
         StringBuilder text = new StringBuilder(FORMAT + (stored.isEmpty() ? VERSION : STORED_VERSION) + "\n");
         text.append("moment ").append(moment).append('\n');
         text.append("positions ").append(positions).append(isExact ? EXACT : "").append('\n');
-        stored.ifPresent(more -> text.append("cluster ").append(more.cluster()).append('\n'));
+        stored.ifPresent(more -> text.append(more.line()));
         for (Written file : files) {
             FileSum.Value sum = file.sum();
             text.append("file ")
@@ -151,7 +166,7 @@ record BackupManifest(String moment, String positions, List<Written> files, Opti
                 value(lines.get(1)),
                 value(lines.get(2)).replace(EXACT, ""),
                 List.copyOf(files),
-                isStored ? Optional.of(new Stored(value(lines.get(3)), chunks)) : Optional.empty(),
+                isStored ? Optional.of(Stored.parse(lines.get(3), chunks)) : Optional.empty(),
                 lines.get(2).endsWith(EXACT));
     }
 

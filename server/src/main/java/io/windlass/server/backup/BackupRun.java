@@ -91,11 +91,11 @@ record BackupRun(BackupSource source, BackupProgress progress) {
     }
 
     private Made add(Repository repository, Lease lease, Instant now, Map<Integer, Long> stored) throws IOException {
+        String id = repository.newId(now);
         ChunkWriter writer = new ChunkWriter(repository, lease);
         DirectoryCopy.Copied copied = copy(writer, writer.earlier());
         requireReached(copied, stored);
-        String id = Repository.newId(now);
-        StoredBackup backup = writer.finish(id, cluster(), manifest(copied, writer.written()));
+        StoredBackup backup = writer.finish(id, now, cluster(), manifest(copied, writer.written()));
         Optional<StoredBackup> previous = repository.newest(one -> one.cluster().equals(backup.cluster()));
         // Money comes last, so that it is the least behind.
         for (GroupKind group : new TreeSet<>(List.of(GroupKind.values())).descendingSet()) {

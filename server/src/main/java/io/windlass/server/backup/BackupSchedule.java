@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 final class BackupSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
     private static final Backoff BACKOFF = new Backoff(15_000, 900_000);
+    private static final long SKEW_MILLIS = 60_000;
 
     private final Optional<StoreConfig.Schedule> schedule;
     private final ObjectStores stores;
@@ -159,9 +160,10 @@ final class BackupSchedule {
         BackupRun run = new BackupRun(sources.open(), (partition, frames, of) -> {});
         String cluster = run.cluster();
         long interval = plan.interval().toMillis();
-        // A backup that a wrong clock has dated far ahead must not hold up all others.
-        Optional<StoredBackup> last = repository.newest(
-                one -> one.cluster().equals(cluster) && one.time().toEpochMilli() < now + interval);
+        // A backup that a wrong clock has dated ahead must not hold up the next one.
+        Optional<StoredBackup> last = repository
+                .newest(one -> one.cluster().equals(cluster))
+                .filter(one -> one.time().toEpochMilli() < now + SKEW_MILLIS);
         newest = last.map(one -> one.time().toEpochMilli()).orElse(0L);
         boolean isEarly = now < newest + interval;
         boolean isOutdated = last.filter(one -> one.id().equals(outdated)).isPresent()

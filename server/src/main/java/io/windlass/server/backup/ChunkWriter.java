@@ -8,6 +8,7 @@ import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.ReadableDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -89,9 +90,11 @@ final class ChunkWriter implements CopyTarget {
     }
 
     /** Writes the last chunk. The backup can then be read, but is not listed. */
-    StoredBackup finish(String id, String cluster, BackupManifest plain) throws IOException {
+    StoredBackup finish(String id, Instant began, String cluster, BackupManifest plain) throws IOException {
         flush();
-        return new StoredBackup(repository.store(), id, plain.with(new BackupManifest.Stored(cluster, chunks)));
+        Optional<Instant> earlier = Optional.of(began).filter(Repository.timeOf(id)::isAfter);
+        return new StoredBackup(
+                repository.store(), id, plain.with(new BackupManifest.Stored(cluster, chunks, earlier)));
     }
 
     /** Writes the manifest, with which the backup exists. */

@@ -45,9 +45,14 @@ record Repository(ObjectStore store) {
                 || Stream.of(CHUNKS, BACKUPS, "locks").anyMatch(name -> Files.isDirectory(Path.of(place, name)));
     }
 
-    /** An id for a backup that begins now. Ids sort by their times. */
-    static String newId(Instant now) {
-        return TIME.format(now) + "-" + UUID.randomUUID().toString().substring(0, 4);
+    /** The id of a backup that begins. It sorts after all others, also those that a wrong clock has dated ahead. */
+    String newId(Instant now) throws IOException {
+        Instant time = ids().stream()
+                .findFirst()
+                .map(newest -> timeOf(newest).plusMillis(1))
+                .filter(now::isBefore)
+                .orElse(now);
+        return TIME.format(time) + "-" + UUID.randomUUID().toString().substring(0, 4);
     }
 
     static Instant timeOf(String id) {

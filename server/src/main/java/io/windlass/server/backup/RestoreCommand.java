@@ -156,10 +156,13 @@ public final class RestoreCommand extends Subcommand {
                 throw new VerbFailure(damage.code(), damage.getMessage() + "; name another one with --id");
             }
             clusters.add(backup.cluster());
-            if (until.isPresent() && !backup.end().isBefore(until.get())) {
-                chosen = one;
-            } else if (until.isPresent() && before.isEmpty()) {
+            if (until.isEmpty() || before.isPresent()) {
+                continue;
+            }
+            if (backup.end().isBefore(until.get())) {
                 before = Optional.of(backup);
+            } else {
+                chosen = one;
             }
         }
         if (clusters.size() > 1) {

@@ -36,7 +36,7 @@ record StoredBackup(ObjectStore store, String id, BackupManifest manifest, Strin
 
     /** The time at which it began. */
     Instant time() {
-        return Repository.timeOf(id);
+        return manifest.stored().orElseThrow().began().orElse(Repository.timeOf(id));
     }
 
     /** The time up to which it has all events. */

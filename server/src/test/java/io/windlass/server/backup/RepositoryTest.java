@@ -203,8 +203,9 @@ class RepositoryTest {
     }
 
     private String publish(ChunkWriter writer, String cluster) throws IOException {
-        String id = Repository.newId(START.plusSeconds(made++));
-        writer.publish(writer.finish(id, cluster, new BackupManifest(START.toString(), "1:1", writer.written())));
+        Instant now = START.plusSeconds(made++);
+        String id = repository.newId(now);
+        writer.publish(writer.finish(id, now, cluster, new BackupManifest(START.toString(), "1:1", writer.written())));
         return id;
     }
 
