@@ -214,6 +214,7 @@ final class Node {
         return measureLoops()
                 .compose(done -> access.start())
                 .compose(done -> drafts.begin(disk))
+                .compose(done -> storage.checkCopy(vertx))
                 .compose(done -> data.begin(config.segmentBytes()))
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
@@ -225,7 +226,7 @@ final class Node {
                 .onSuccess(done -> awaitMajority(port))
                 .compose(done -> partitions.deploy())
                 .compose(done -> data.complete(partitions.placement()::isReplicated))
-                .compose(done -> upgrade.atStart(config, partitions, data, vertx))
+                .compose(done -> upgrade.atStart(config, partitions, data, counts, vertx))
                 .compose(done -> alignShared())
                 .compose(done -> drafts.agree(peers))
                 .onSuccess(done -> service.open())
@@ -302,21 +303,27 @@ final class Node {
         isStopping = true;
         machine.directory().stop();
         engines.stop();
-        storage.stop();
         scrub.stop();
         return opening.transform(any -> close());
     }
 
     private Future<Void> close() {
-        return peers.map(others -> partitions.handOver())
-                .orElse(Future.succeededFuture())
-                .compose(done -> ports.undeploy())
+        // Without a context, since the stop outlives the event loops.
+        return Future.succeededFuture()
+                .compose(begun -> withdraw())
                 .compose(done -> metrics.stop())
                 .compose(done -> partitions.undeploy())
                 .compose(done -> live.stop())
                 .compose(done -> peers.map(PeerNetwork::stop).orElse(Future.succeededFuture()))
                 .compose(done -> vertx.close())
                 .compose(done -> closeDisk());
+    }
+
+    /** Only a leader ships its logs. A single node stays one, so it ships after its last answer. */
+    private Future<Void> withdraw() {
+        return peers.isEmpty()
+                ? ports.undeploy().compose(done -> storage.stop(vertx))
+                : storage.stop(vertx).compose(done -> partitions.handOver()).compose(done -> ports.undeploy());
     }
 
     /**

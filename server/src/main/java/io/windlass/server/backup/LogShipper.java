@@ -70,7 +70,7 @@ final class LogShipper {
     }
 
     /** Makes one round. */
-    void look() {
+    synchronized void look() {
         isShipping = isInCharge.getAsBoolean();
         if (!isShipping) {
             close();

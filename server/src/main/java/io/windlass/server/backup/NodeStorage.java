@@ -15,11 +15,13 @@ import io.windlass.kernel.ports.Disk;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.StoreConfig;
+import io.windlass.server.partitions.Restore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 public final class NodeStorage {
     private static final long LOOK_SECONDS = 1;
     private static final long OFFLOAD_SECONDS = 5;
+    private static final long LAST_ROUND_SECONDS = 8;
 
     private final NodeConfig config;
     private final FileView files;
@@ -80,6 +83,16 @@ public final class NodeStorage {
         mover.register(registry);
     }
 
+    /** Fails if the data directory is the plain copy of a backup that only {@code windlass restore} can bring back. */
+    public Future<Void> checkCopy(Vertx vertx) {
+        return vertx.executeBlocking(() -> {
+            if (Restore.isDue(disk)) {
+                RestoreCut.requireNone(files);
+            }
+            return null;
+        });
+    }
+
     /** Starts without waiting for a store. A backup needs no majority, so this comes early. */
     public Future<Void> start(Vertx vertx) {
         if (config.store().schedule().isPresent()) {
@@ -98,8 +111,22 @@ public final class NodeStorage {
         return FileRelay.start(vertx, peers.get(), files.root());
     }
 
-    /** Ends all work where it is; a backup or an upload that is cut off leaves nothing in use. */
-    public void stop() {
+    /** Ships the logs once more, if that takes little time, and ends all other work. */
+    public Future<Void> stop(Vertx vertx) {
+        if (config.store().shippingSeconds() == 0) {
+            end();
+            return Future.succeededFuture();
+        }
+        List<Callable<Object>> rounds = shippers.stream()
+                .map(shipper -> Executors.callable(shipper::look))
+                .toList();
+        return vertx.executeBlocking(() -> threads.invokeAll(rounds, LAST_ROUND_SECONDS, TimeUnit.SECONDS), false)
+                .andThen(any -> end())
+                .mapEmpty();
+    }
+
+    /** A backup or an upload that is cut off leaves nothing in use. */
+    private void end() {
         threads.shutdownNow();
         peers.ifPresent(PeerFiles::stop);
         disk.stop();

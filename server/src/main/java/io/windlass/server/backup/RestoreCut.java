@@ -46,6 +46,20 @@ record RestoreCut(BackupManifest manifest, Map<GroupKind, BackupManifest> shippe
         return cut;
     }
 
+    /** Fails unless the logs in the directory of a backup fit together as they are. */
+    static void requireNone(ReadableDisk copy) throws IOException {
+        BackupManifest manifest =
+                BackupManifest.decode(copy.read(BackupManifest.NAME).orElseThrow());
+        if (manifest.isExact()) {
+            return;
+        }
+        Cut cut = new RestoreCut(manifest, Map.of(), ProgressBar.onTerminal(System.err)).cut(copy, Optional.empty());
+        if (dropped(manifest.sequences(), cut.sequences()) > 0) {
+            throw new IOException("this copy of a backup has events whose causes other partitions lack:"
+                    + " empty data.dir, and fill it with windlass restore");
+        }
+    }
+
     /** The manifest with the last events of a group. */
     BackupManifest newest(GroupKind group) {
         return shipped.getOrDefault(group, manifest);

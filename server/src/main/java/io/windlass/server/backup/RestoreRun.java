@@ -63,7 +63,8 @@ record RestoreRun(
             target.append(GroupCounts.FILE, StandardCharsets.UTF_8.encode(GroupCounts.DRILL));
         }
         Instant moment = ends.moment(GroupKind.MONEY, until);
-        BackupManifest restored = BackupManifest.of(RestoreCut.nanos(moment), sequences, target.written());
+        BackupManifest restored = BackupManifest.of(RestoreCut.nanos(moment), sequences, target.written())
+                .exactIf(true);
         // With the manifest, the first start begins a new cluster.
         target.append(BackupManifest.NAME, ByteBuffer.wrap(restored.encode()));
         target.publish();

@@ -44,6 +44,9 @@ public final class GroupCounts {
     /** The third line of a new file, which the first three releases did not write. */
     private static final String NAMES = "# certificates name their nodes\n";
 
+    /** Followed by the format in which the node has run alone, which its log does not tell. */
+    private static final String ALONE = "# ran alone in format ";
+
     private static final String SPLITS = ".splits";
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupCounts.class);
@@ -137,8 +140,28 @@ public final class GroupCounts {
     }
 
     /** Permanently stores how the data came to this version. */
-    public synchronized void record(UpgradePath path) throws IOException {
-        disk.replace(FILE, (textOrHead() + path.line()).getBytes(StandardCharsets.UTF_8));
+    public void record(UpgradePath path) throws IOException {
+        append(path.line());
+    }
+
+    /** Permanently stores that the node writes {@code format} without peers. */
+    public void recordAlone(int format) throws IOException {
+        if (formatAlone() < format) {
+            append(ALONE + format + "\n");
+        }
+    }
+
+    /** The newest format of {@link #recordAlone}, or 0. */
+    public int formatAlone() throws IOException {
+        return text(disk)
+                .lines()
+                .filter(line -> line.startsWith(ALONE))
+                .mapToInt(line -> Integer.parseInt(line.substring(ALONE.length())))
+                .reduce(0, Math::max);
+    }
+
+    private synchronized void append(String line) throws IOException {
+        disk.replace(FILE, (textOrHead() + line).getBytes(StandardCharsets.UTF_8));
         repair();
     }
 

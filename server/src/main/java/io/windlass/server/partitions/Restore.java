@@ -40,10 +40,7 @@ public final class Restore {
      */
     public static void begin(Disk disk, Entropy entropy, String node, int segmentBytes, long nowNanos)
             throws IOException {
-        if (!disk.list("").contains(MANIFEST) || isUnderWay(disk)) {
-            return;
-        }
-        if (ReplicaGroup.isNewCopy(disk, firstDirectory(disk))) {
+        if (isDue(disk)) {
             for (int partition : GroupCounts.partitions(disk)) {
                 ReplicaGroup.foundAgain(disk, entropy, directory(partition), node);
                 RestoreGap.append(disk, PartitionFiles.log(partition, segmentBytes), nowNanos);
@@ -51,6 +48,13 @@ public final class Restore {
             String reason = "A new cluster begins with this copy of a backup.\n";
             disk.replace(UNDER_WAY, reason.getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Whether the directory is the copy of a backup on which no node has started. */
+    public static boolean isDue(Disk disk) throws IOException {
+        return disk.list("").contains(MANIFEST)
+                && !isUnderWay(disk)
+                && ReplicaGroup.isNewCopy(disk, firstDirectory(disk));
     }
 
     /** Whether the directory is a copy whose new cluster is not complete. */

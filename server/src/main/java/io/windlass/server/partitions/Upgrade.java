@@ -11,7 +11,9 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
+import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.NodeConfig;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +36,10 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
 
     /**
      * Raises the format where no operator has to agree: to the newest for new data, and otherwise to the oldest that
-     * this build writes. Completes when the cluster writes at least that.
+     * fits this build and the data. Completes when the cluster writes at least that.
      */
-    public Future<Void> atStart(NodeConfig config, NodePartitions partitions, DataGuard data, Vertx vertx) {
+    public Future<Void> atStart(
+            NodeConfig config, NodePartitions partitions, DataGuard data, GroupCounts counts, Vertx vertx) {
         // A single node writes the newest format without logging so, and keeps it when it gets peers.
         boolean wasSingle = data.isFoundedAlone() && service.format().inUse() == Formats.FIRST;
         boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
@@ -44,8 +47,21 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 (isTracked && isNew(partitions)) || (peers.isPresent() && (wasSingle || data.hasRestored()));
         Future<Void> begun = isNewCluster ? raiseNewData(vertx) : Future.succeededFuture();
         long warning = vertx.setPeriodic(WARNING_MILLIS, timer -> warn());
-        return begun.compose(done -> Future.<Void>future(raised -> raiseOldData(vertx, raised)))
+        return begun.compose(done -> vertx.executeBlocking(() -> oldestAllowed(counts)))
+                .compose(oldest -> Future.<Void>future(raised -> raiseOldData(oldest, vertx, raised)))
                 .onComplete(done -> vertx.cancelTimer(warning));
+    }
+
+    /** The rules of an older format must not run on the rows that a single node has written. */
+    private int oldestAllowed(GroupCounts counts) throws IOException {
+        if (peers.isEmpty()) {
+            try {
+                counts.recordAlone(FormatFeature.NEWEST);
+            } catch (IOException full) {
+                LOG.warn("{} could not be written: {}", GroupCounts.FILE, full.toString());
+            }
+        }
+        return Math.max(FormatFeature.OLDEST_WRITTEN, Math.min(FormatFeature.NEWEST, counts.formatAlone()));
     }
 
     /** A node with a replaced disk is new as well, but has copied the history of the others. */
@@ -65,12 +81,12 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 .mapEmpty();
     }
 
-    private void raiseOldData(Vertx vertx, Promise<Void> raised) {
-        Runnable again = () -> vertx.setTimer(PAUSE_MILLIS, timer -> raiseOldData(vertx, raised));
-        if (service.format().inUse() >= FormatFeature.OLDEST_WRITTEN) {
+    private void raiseOldData(int oldest, Vertx vertx, Promise<Void> raised) {
+        Runnable again = () -> vertx.setTimer(PAUSE_MILLIS, timer -> raiseOldData(oldest, vertx, raised));
+        if (service.format().inUse() >= oldest) {
             raised.complete();
         } else if (awaited(formats()).isEmpty()) {
-            service.raise(FormatFeature.OLDEST_WRITTEN, isDone -> again.run());
+            service.raise(oldest, isDone -> again.run());
         } else {
             again.run();
         }

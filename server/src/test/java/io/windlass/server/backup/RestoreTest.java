@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -89,6 +90,7 @@ class RestoreTest {
     @Test
     void aRestoreHasEverythingAndOverwritesNothing() throws IOException {
         Path data = Files.createDirectories(place.resolve("whole/lost+found")).getParent();
+        Files.createDirectories(data.resolve("archive/lost+found"));
 
         JsonObject restored = restore(repository, data).done().json();
 
@@ -143,6 +145,42 @@ class RestoreTest {
             books.pay(5 * ROUND, 6 * ROUND, 1);
             assertEquals(3 * ROUND, books.settled());
         }
+    }
+
+    @Test
+    void noNodeStartsOnAPlainCopyWhosePartitionsDoNotFit() throws IOException {
+        Path mixed = place.resolve("plain");
+        mix(mixed, 2);
+
+        try (LocalNode refused = new LocalNode(mixed, SETTINGS)) {
+            Exception why = assertThrows(Exception.class, refused::client);
+            assertTrue(why.getMessage().contains("windlass restore"), why::toString);
+        }
+    }
+
+    @Test
+    void aBackupThatAWrongClockDatedAheadHidesNoLaterOne() throws IOException {
+        Path folder = place.resolve("misdated");
+        Repository misdated = new Repository(new DirectoryStore(folder));
+        ObjectStores stores = any -> misdated.store();
+        Instant today = Instant.parse(last.getString("moment")).truncatedTo(ChronoUnit.SECONDS);
+        for (int hours : List.of(72, 1, 1, 2)) {
+            Instant now = today.plus(Duration.ofHours(hours));
+            new BackupSchedule(
+                            Optional.of(new StoreConfig.Schedule("here", Duration.ofHours(1), 2)),
+                            stores,
+                            () -> BackupSource.of(new FileView(place.resolve("data")), stores, Optional.empty()),
+                            () -> true,
+                            now::toEpochMilli)
+                    .look();
+
+            assertEquals(now, misdated.newest(any -> true).orElseThrow().time());
+        }
+
+        assertEquals(2, misdated.ids().size());
+        assertEquals(
+                today.plus(Duration.ofHours(1)),
+                misdated.open(misdated.ids().get(1)).time());
     }
 
     @Test

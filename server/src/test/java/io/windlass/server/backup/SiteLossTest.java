@@ -75,6 +75,19 @@ class SiteLossTest {
     }
 
     @Test
+    void aCleanStopShipsTheLastWrites() throws IOException {
+        Repository repository = new Repository(new DirectoryStore(place.resolve("copy")));
+        List<String> shipping = List.of("backup.to=" + at("copy"), "backup.log.seconds=60");
+        try (LocalNode node = new LocalNode(place.resolve("data"), shipping)) {
+            Books books = new Books(node.client()).open();
+            Await.until(() -> repository.ids().size() == 1);
+            books.pay(0, 10, 1);
+        }
+
+        assertEquals(10, transfersIn(restore("all")));
+    }
+
+    @Test
     void aLongBackupHasTheMoneyThatWasShippedMeanwhile() throws IOException {
         Repository repository = new Repository(new DirectoryStore(place.resolve("copy")));
         List<String> shipping = List.of("backup.to=" + at("copy"), "backup.log.seconds=1");

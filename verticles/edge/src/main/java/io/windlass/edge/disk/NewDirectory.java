@@ -91,12 +91,13 @@ public final class NewDirectory implements CopyTarget, Closeable {
         return new NewDirectory(place, temporary, Optional.of(lock));
     }
 
-    /** Passes over what a new file system or an interrupted restore has, and empty directories. */
+    /** Passes over what a new file system or an interrupted restore has, and empty directories and volumes. */
     private static void refuseFiles(Path place) throws IOException {
         Set<Path> allowed = Set.of(FileNames.lock(place), FileNames.restore(place), place.resolve("lost+found"));
         for (Path entry : entries(place)) {
             if (!allowed.contains(entry)
-                    && !(Files.isDirectory(entry) && entries(entry).isEmpty())) {
+                    && !(Files.isDirectory(entry)
+                            && entries(entry).stream().allMatch(one -> one.endsWith("lost+found")))) {
                 throw new FileAlreadyExistsException(entry.toString());
             }
         }
