@@ -200,6 +200,14 @@ groups:
           summary: "The clocks of {{ $labels.instance }} and node {{ $labels.node }} are {{ $value | humanizeDuration }} apart"
           description: "A node whose clock is off leads no partition. Let NTP set it (timedatectl set-ntp true)."
 
+      - alert: WindlassLogAhead
+        expr: max by (job, instance) (windlass_log_ahead_seconds) > 5
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The log of {{ $labels.instance }} is {{ $value | humanizeDuration }} ahead of its clock"
+          description: "A clock is or was wrong, so events get wrong times and expiries are late. See 'A wrong clock' in /docs/operations."
+
       - alert: WindlassDiskFull
         expr: windlass_writable == 0
         labels: {severity: page}
@@ -284,6 +292,16 @@ groups:
         annotations:
           summary: "The newest backup is {{ $value | humanizeDuration }} old"
           description: "The log of the node that leads partition 1 says why. windlass backup --list shows what there is."
+
+      - alert: WindlassBackupUnattended
+        expr: >-
+          max by (job) (windlass_backup_age_seconds) == 0
+          and max by (job) (windlass_backup_interval_seconds) > 0
+        for: 15m
+        labels: {severity: page}
+        annotations:
+          summary: "No node makes the scheduled backups or ships the log"
+          description: "The node that leads the first partition of money does both. Give all nodes the same backup settings, and see that they are ready."
 
       - alert: WindlassBackupMissing
         expr: >-

@@ -14,6 +14,7 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
     private static final long BACKUP_SECONDS_MAX = Duration.ofHours(26).toSeconds();
     private static final int SHIPPING_SECONDS_MAX = 120;
     private static final double CLOCK_SECONDS_MAX = 0.25;
+    private static final int AHEAD_SECONDS_MAX = 5;
     private static final double FREE_DISK_MIN = 0.2;
     private static final double USED_MEMORY_MAX = 0.5;
 
@@ -101,6 +102,10 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
                         node -> node.values("windlass_clock_offset_seconds")
                                 .allMatch(offset -> Math.abs(offset) <= CLOCK_SECONDS_MAX),
                         "a peer's clock is unknown or over 0.25 s off: connect all nodes, and run NTP on each"),
+                each(
+                        "time",
+                        node -> node.values("windlass_log_ahead_seconds").allMatch(ahead -> ahead <= AHEAD_SECONDS_MAX),
+                        "the log has events from the future: run NTP, then wait for that time or restore a backup"),
                 each(
                         "disk",
                         node -> node.max("disk_free_bytes") >= FREE_DISK_MIN * node.max("disk_total_bytes"),

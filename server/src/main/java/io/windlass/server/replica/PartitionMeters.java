@@ -35,6 +35,7 @@ public final class PartitionMeters {
     private final Map<String, AtomicLong> rows = new HashMap<>();
     private volatile long firstSequence = 1;
     private volatile int damagedFiles;
+    private volatile long newestNanos;
 
     private final Utilization utilization = new Utilization();
     private final MeterRegistry registry;
@@ -169,6 +170,11 @@ public final class PartitionMeters {
         freedBytes.increment((double) freed);
     }
 
+    /** Records the time of the newest event. */
+    void reached(long timeNanos) {
+        newestNanos = timeNanos;
+    }
+
     void damagedFiles(int count) {
         damagedFiles = count;
     }
@@ -187,6 +193,9 @@ public final class PartitionMeters {
     public void watch(Supplier<ReplicaStatus> standing) {
         gauge("windlass_position", standing, ReplicaStatus::sequence)
                 .description("Sequence of the newest committed event")
+                .register(registry);
+        gauge("windlass_log_ahead_seconds", () -> Math.max(0, newestNanos / 1e9 - System.currentTimeMillis() / 1e3))
+                .description("How far the time of the newest event is ahead of this node's clock")
                 .register(registry);
         gauge("windlass_term", standing, ReplicaStatus::term)
                 .description("Current Raft term")

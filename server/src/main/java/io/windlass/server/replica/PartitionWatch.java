@@ -10,6 +10,7 @@ import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.raft.DivergedException;
 import io.windlass.kernel.raft.ReplicaRemovedException;
 import io.windlass.kernel.raft.transfer.FilesReplacedException;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.time.Duration;
@@ -227,8 +228,9 @@ public final class PartitionWatch extends FileNews {
     }
 
     @Override
-    public void reached(int term, long sequence, long digest) {
-        standing = standing.reached(term, sequence, digest);
+    public void reached(int term, Moment newest, long digest) {
+        standing = standing.reached(term, newest.sequence(), digest);
+        meters.reached(newest.timeNanos());
     }
 
     @Override

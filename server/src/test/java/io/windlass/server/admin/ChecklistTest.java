@@ -23,6 +23,7 @@ class ChecklistTest {
             windlass_backup_local 0
             windlass_backup_log_lag_seconds 120
             windlass_clock_offset_seconds{node="2"} -0.25
+            windlass_log_ahead_seconds{partition="1"} 5.0
             disk_free_bytes{path="/"} 200
             disk_total_bytes{path="/"} 1.0E3
             windlass_memory_utilization{part="money"} 0.5
@@ -42,6 +43,7 @@ class ChecklistTest {
             shipping     | 120         | 121
             clocks       | -0.25       | -0.26
             clocks       | -0.25       | NaN
+            time         | 5.0         | 5.1
             disk         | 200         | 199
             disk         | disk_free   | other
             memory       | 0.5         | +Inf

@@ -246,7 +246,7 @@ public final class Partition implements Consensus.Listener {
         phase = Phase.FOLLOWING;
         hosts.publish(number, observer);
         upkeep.measure();
-        observer.reached(0, applied.end().sequence(), digest());
+        observer.reached(0, applied.end(), digest());
         applied.reportRecovery(observer);
         applied.makeFilesIfDue();
     }
@@ -279,7 +279,7 @@ public final class Partition implements Consensus.Listener {
 
     @Override
     public void settled(int inTerm) {
-        observer.reached(inTerm, applied.end().sequence(), digest());
+        observer.reached(inTerm, applied.end(), digest());
         inFlight.refuseLeft();
         leaveIfIdle();
     }
@@ -340,7 +340,7 @@ public final class Partition implements Consensus.Listener {
             fetching.leave(events.count());
         }
         applied.advance(events, place);
-        observer.reached(inTerm, applied.end().sequence(), digest());
+        observer.reached(inTerm, applied.end(), digest());
         upkeep.committed(events);
         builder.chain.releaseIfComplete();
         inbox.wake();

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition.node;
 
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -61,9 +62,9 @@ public interface PartitionObserver {
      * The committed rows have reached a sequence, on a leader or a follower.
      *
      * @param term the newest term known here, 0 for none since the start
-     * @param digest of the rows with everything up to {@code sequence}
+     * @param digest of the rows with everything up to {@code newest}
      */
-    default void reached(int term, long sequence, long digest) {}
+    default void reached(int term, Moment newest, long digest) {}
 
     /** The partition leads and decides. */
     void ready();
