@@ -2,6 +2,7 @@ package io.windlass.features.hotel;
 
 import static io.windlass.features.hotel.Inn.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
@@ -10,6 +11,7 @@ import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,5 +205,39 @@ class BillsTest {
         has(inn.client.call("GET /v1/payments/{payment_id}", payment), "'buyer':'erased'", "Inn, " + day(5));
         has(inn.client.call("GET /v1/reservations", "email", "ann@example.org"), "'reservations':[]");
         has(inn.client.call("GET /v1/reservations", "user", "ann"), "'reservations':[]");
+    }
+
+    /** The hotel refunds two nights in the provider's dashboard by mistake, and the refund fails. */
+    private void failMistakenRefund(String payment) {
+        inn.simulate(payment, "dashboard_refund", "amount", "200.00");
+        List<?> refunds = (List<?>) inn.ok("GET /v1/refunds").get("refunds");
+        inn.simulate(payment, "refund_fails", "refund_id", ((Map<?, ?>) refunds.get(0)).get("refund_id"));
+    }
+
+    private void waive(String payment) {
+        inn.ok("POST /v1/payments/{payment_id}/end-debt", payment, "resolution", "waived", "reason", "a mistake");
+    }
+
+    @Test
+    void aRefundThatIsTakenBackAtTheProviderIsTheHotelsAgain() {
+        String payment = book(1, 3, 1);
+        failMistakenRefund(payment);
+        waive(payment);
+
+        assertFalse(inn.isStuck());
+        has(inn.act("cancel"), "'refund':'0.00'");
+        pass(1);
+        assertEquals(20_000, inn.posted("payments:payable:hotel:h1"));
+    }
+
+    @Test
+    void aRefundThatIsTakenBackLeavesTheGuestWhatAChangeHasPromised() {
+        String payment = book(5, 7, 1);
+        failMistakenRefund(payment);
+        inn.act("change", "change_id", "a", "check_out", day(6));
+        waive(payment);
+
+        has(inn.show(), "'status':'PAID'", "'balance':'0.00'");
+        assertEquals(10_000, inn.posted("payments:pending:hotel:h1"));
     }
 }

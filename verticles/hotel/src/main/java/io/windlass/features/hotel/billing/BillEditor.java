@@ -231,7 +231,13 @@ public final class BillEditor {
 
     /** Takes a statement about a card. */
     void settle(Tender tender, PaymentOutcome outcome, Standing standing) {
-        Tender after = tender.told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK)
+        long revoked = state.rules().revoked(tender.standing(), standing);
+        if (revoked > 0) {
+            goodwill = Math.max(0, goodwill - revoked);
+            isReleased = false;
+        }
+        Tender after = tender.revoking(revoked)
+                .told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK)
                 .with(tender.stated(standing, outcome.refusal()));
         long elsewhere = standing.lost() == tender.standing().lost()
                 ? Math.max(0, after.refunded() - tender.refunded())
@@ -241,8 +247,8 @@ public final class BillEditor {
         } else {
             goodwill += elsewhere;
         }
-        annulment = annulment.map(
-                one -> new Bill.Annulment(one.by(), one.reason(), one.credit(), one.otherRefunds() + elsewhere));
+        annulment = annulment.map(one ->
+                new Bill.Annulment(one.by(), one.reason(), one.credit(), one.otherRefunds() + elsewhere - revoked));
         advance(tender, after);
         if (!outcome.refundId().isEmpty()) {
             State refund = switch (outcome.news()) {

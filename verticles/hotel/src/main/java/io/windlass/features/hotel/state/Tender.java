@@ -75,6 +75,10 @@ public record Tender(
         return new Tender(payment, standing, more == 0 ? granted : standing.gone() + owed() + more, to, true, isAsked);
     }
 
+    public Tender revoking(long amount) {
+        return new Tender(payment, standing, granted - amount, payee, isDue, isAsked);
+    }
+
     public Tender asked(boolean isForRefund) {
         return new Tender(payment, standing, granted, payee, isDue && !isForRefund, true);
     }
