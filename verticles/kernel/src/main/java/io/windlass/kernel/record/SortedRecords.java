@@ -1,10 +1,13 @@
 package io.windlass.kernel.record;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The committed rows of a table sorted by a numeric key. Used on the partition's loop only, never
@@ -59,7 +62,26 @@ public final class SortedRecords<R> implements RecordFollower<R> {
         return due(deadlines, 20 * limit).stream().filter(isWanted).limit(limit).toList();
     }
 
-    /** The same without the rows before {@code from}. */
+    /**
+     * The due rows, for a reader that may leave them due for long. If they exceed the limit, each turn gets a run from
+     * another place, so that no row hides the later ones.
+     */
+    public List<R> dueInTurns(Deadlines deadlines, int limit) {
+        Set<Entry> due = entries.headSet(new Entry(deadlines.nowNanos(), Integer.MAX_VALUE));
+        int count = due.size();
+        if (count <= limit) {
+            return due(deadlines, limit);
+        }
+        records.checkCommitted();
+        deadlines.again();
+        return Stream.concat(due.stream(), due.stream())
+                .skip(Math.floorMod(Hashes.mix(deadlines.nowNanos()), count))
+                .limit(limit)
+                .map(entry -> records.at(entry.row))
+                .toList();
+    }
+
+    /** The due rows without those before {@code from}. */
     public List<R> due(long from, Deadlines deadlines, int limit) {
         Entry next = entries.higher(new Entry(deadlines.nowNanos(), Integer.MAX_VALUE));
         if (next != null) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +117,26 @@ class RecordTableTest {
         assertEquals(List.of(2L), numbers(byLeft.between(0, 100, 1)));
         assertEquals(List.of(1L), numbers(byRight.between(3, 3, 10)));
         assertEquals("late", byLeft.between(20, 20, 1).get(0).name().orElseThrow());
+    }
+
+    @Test
+    void rowsThatStayDueAreReadInBoundedTurnsThatReachEachOfThem() {
+        SortedRecords<Place> byLeft = committed.sortedBy(Place::left);
+        for (int i = 0; i <= 20; i++) {
+            committed.put(new Place(i, i < 20 ? i : Integer.MAX_VALUE, 0, Optional.empty(), List.of()));
+        }
+        List<Long> read = new ArrayList<>();
+
+        for (long now = 1_000; now <= 40_000; now += 1_000) {
+            List<Long> deadlines = new ArrayList<>();
+            read.addAll(numbers(byLeft.dueInTurns(new Deadlines(now, deadlines::add), 5)));
+            assertEquals(List.of(now), deadlines);
+        }
+
+        assertEquals(40 * 5, read.size());
+        assertEquals(
+                numbers(byLeft.dueInTurns(Deadlines.at(1_000), 20)),
+                read.stream().distinct().sorted().toList());
     }
 
     @Test

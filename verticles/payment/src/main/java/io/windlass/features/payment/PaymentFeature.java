@@ -294,13 +294,12 @@ public final class PaymentFeature
                 .transfersByTime
                 .due(deadlines, DUE_MAX)
                 .forEach(one -> sending.merge(one.id().tenant(), 1, Integer::sum));
-        committed.payoutsByTime.due(deadlines, Integer.MAX_VALUE).stream()
+        committed.payoutsByTime.dueInTurns(deadlines, DUE_MAX).stream()
                 .filter(one -> one.isReady(committed)
                         && !one.lacksEntries(committed)
                         && !awaitsSandbox(committed, one, deadlines.nowNanos()))
                 .filter(one -> !committed.transfers.contains(one.id())
                         || sending.merge(one.id().tenant(), 1, Integer::sum) <= SENDING_MAX)
-                .limit(DUE_MAX)
                 .forEach(one -> due.add(new PayoutCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
