@@ -86,7 +86,7 @@ export const entryList = () => list({
 
 /** @param {string} name @param {Json} mismatch */
 const resolve = (name, mismatch) => action({
-  label: 'Resolve', grant, style: 'small', about: `Suggestion: ${mismatch.suggestion}`,
+  label: isOpen(mismatch) ? 'Resolve' : 'Change', grant, style: 'small', about: `Suggestion: ${mismatch.suggestion}`,
   fields: [{ name: 'action', label: 'Resolution', options: [['accept', 'Accept: move no money'],
     ['correct', 'Correct: book the difference']] }, { name: 'reason', label: 'Reason' }],
   run: (values) => send('POST', `${path(name)}/mismatches/${mismatch.mismatch_id}/resolve`, values)
@@ -115,7 +115,8 @@ export async function reconciliationPage({ name }) {
     { label: 'Reference', cell: reference },
     { label: 'Ours', number: true, cell: (row) => row.ours },
     { label: 'Theirs', number: true, cell: (row) => row.theirs },
-    { label: 'Resolution', cell: (row) => row.resolution ?? resolve(name, row) },
+    { label: 'Resolution', cell: (row) => html`${row.resolution ?? nothing}
+      ${row.resolution?.startsWith('correct') ? nothing : resolve(name, row)}` },
   ], mismatches, empty(run.stage === 'finished' ? 'Everything matches.' : 'None so far.')))}
   ${source(`${path(name)}/mismatches`, mismatches)}`;
 }

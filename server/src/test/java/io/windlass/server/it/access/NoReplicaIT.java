@@ -273,20 +273,23 @@ class NoReplicaIT {
         }
     }
 
+    /** A node that pauses for a second loses its links, and the client then sends the file again. */
     @Test
     void everyNodeTakesASettlementFileOfSeveralParts() {
-        String head = "type,reference,amount,currency,status,created_at\n";
+        String head = "type,reference,amount,currency,status,note\n";
         for (int node : NODES) {
-            String day = "2020-01-0" + node;
-            String file = IntStream.range(0, 5_000)
-                    .mapToObj(i -> "charge,unknown-to-the-node-" + i + ",1.00,USD,succeeded," + day + "T09:00:00Z\n")
+            String file = IntStream.range(0, 600)
+                    .mapToObj(i -> "charge,unknown-" + i + ",1.00,USD,succeeded," + "n".repeat(1_000) + "\n")
                     .collect(Collectors.joining("", head, ""));
-            String target = "/v1/reconciliations?psp=sandbox&date=" + day;
+            String target = "/v1/reconciliations?psp=sandbox&date=2020-01-0" + node;
             Client http = nodes.client(node);
-            http.send("POST", target, "text/csv", file).has("/lines", "5000").has("/mismatches", "5000");
-            Got bad = http.send(
-                    "POST", target, "text/csv", file + "charge,last,many,USD,succeeded," + day + "T09:00:00Z\n");
-            assertTrue(bad.expect(400).body().contains("row 5002"), bad.body());
+            Await.untilAsserted(() -> http.send("POST", target, "text/csv", file)
+                    .has("/lines", "600")
+                    .has("/mismatches", "600"));
+            Await.untilAsserted(() -> {
+                Got bad = http.send("POST", target, "text/csv", file + "charge,last,many,USD,succeeded,\n");
+                assertTrue(bad.expect(400).body().contains("row 602"), bad.body());
+            });
         }
     }
 

@@ -67,7 +67,7 @@ public sealed interface BookCommand extends PaymentCommand {
         }
     }
 
-    /** Resolves a mismatch. */
+    /** Resolves a mismatch. An accepted one can still be corrected, since no later reconciliation reports it. */
     @Message(value = 0x0711, format = 2)
     record Resolve(
             Mismatch.Id id,
@@ -82,7 +82,9 @@ public sealed interface BookCommand extends PaymentCommand {
             if (found.isEmpty()) {
                 return Outcome.refused(PaymentRejection.MISMATCH_NOT_FOUND);
             }
-            if (!found.get().resolution().isEmpty()) {
+            boolean overrules = action == Mismatch.Action.CORRECT
+                    && found.get().resolution().startsWith(Mismatch.Action.ACCEPT.word());
+            if (!found.get().resolution().isEmpty() && !overrules) {
                 return PaymentCommand.done(
                         new BookEvent.Resolution(id, found.get().resolution()));
             }

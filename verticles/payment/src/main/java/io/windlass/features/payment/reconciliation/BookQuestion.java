@@ -68,7 +68,7 @@ public sealed interface BookQuestion extends Question<Payments> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             return Finding.found(
-                    committed.reconciliations.all.find(id).map(Reconciliation::shown),
+                    committed.reconciliations.all.find(id).map(one -> shown(committed, one)),
                     PaymentRejection.RECONCILIATION_NOT_FOUND);
         }
     }
@@ -86,7 +86,11 @@ public sealed interface BookQuestion extends Question<Payments> {
                     tenant, cursor.map(Long::parseLong).orElse(Long.MAX_VALUE), limit + 1);
             Optional<String> next = found.stream().skip(limit).findFirst().map(one -> Long.toString(one.sequence()));
             return new Finding.Found<>(Answer.done(new ReconciliationList(
-                    found.stream().limit(limit).map(Reconciliation::shown).toList(), next)));
+                    found.stream()
+                            .limit(limit)
+                            .map(one -> shown(committed, one))
+                            .toList(),
+                    next)));
         }
     }
 
@@ -96,4 +100,16 @@ public sealed interface BookQuestion extends Question<Payments> {
 
             @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
+
+    /** An upload stores its mismatches in parts, and may be interrupted. Before format 4 it stored only the first. */
+    private static Reconciliation.Shown shown(Payments committed, Reconciliation one) {
+        boolean isIncomplete = one.stage() == Reconciliation.Stage.FINISHED
+                && !one.isEndedRun()
+                && committed.serials.wasRevised(one.sequence())
+                && committed.reconciliations.kept.get(one.id()).count()
+                        < one.counts().mismatches();
+        return isIncomplete
+                ? new Reconciliation.Shown(one.id(), one.counts(), one.day().date(), Reconciliation.Stage.PROVIDER)
+                : one.shown();
+    }
 }

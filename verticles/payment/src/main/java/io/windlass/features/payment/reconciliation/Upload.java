@@ -43,8 +43,11 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     private static final int LINES_MAX = 3_000_000;
     private static final int MISMATCHES_MAX = 100_000;
 
-    /** The lines or entries of one step, which bound its time on the partition's loop. */
-    private static final int STEP = 500;
+    /** The lines or entries of one step. A plan makes 16 in a row, during which its loop may read no socket. */
+    private static final int STEP = 100;
+
+    /** The mismatches of one command. */
+    private static final int STORED = 500;
 
     /** A part with its text and its lines. */
     private static final int PART_BYTES = 4 << 20;
@@ -146,7 +149,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         List<Mismatch> found = comparison.kept();
         Step<Payments, Answer> store = Plan.submit(Home.intent(
                         tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), part(found, 0), psp)))
-                .then(answer -> storeRest(answer, found, STEP));
+                .then(answer -> storeRest(answer, found, STORED));
         return Plan.submit(Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)))
                 .then(() -> store);
     }
@@ -157,11 +160,11 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         }
         Reconciliation.Id id = ((Reconciliation.Shown) ((Answer.Accepted) answer).document()).id();
         return Plan.submit(Home.intent(id.tenant(), new BookCommand.AddMismatches(id, offset, part(found, offset))))
-                .then(() -> storeRest(answer, found, offset + STEP));
+                .then(() -> storeRest(answer, found, offset + STORED));
     }
 
     private static List<Mismatch> part(List<Mismatch> found, int offset) {
-        return List.copyOf(found.subList(offset, Math.min(found.size(), offset + STEP)));
+        return List.copyOf(found.subList(offset, Math.min(found.size(), offset + STORED)));
     }
 
     @Override

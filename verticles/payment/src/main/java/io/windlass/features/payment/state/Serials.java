@@ -79,6 +79,11 @@ public final class Serials {
         return rows.contains(REVISED);
     }
 
+    /** Whether they applied to the event {@code sequence}. */
+    public boolean wasRevised(long sequence) {
+        return since(REVISED).filter(first -> first < sequence).isPresent();
+    }
+
     /** Begins the rules of format 4. Called by events only. */
     public void revise(Moment moment) {
         rows.put(new Timed(REVISED, moment.sequence()));

@@ -9,6 +9,9 @@ import io.windlass.features.payment.Shop;
 import io.windlass.features.payment.StripeModel;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.kernel.answer.Answer;
@@ -321,5 +324,39 @@ class ReconciliationTest {
         shop.call("POST /v1/reconciliations/run");
         work();
         assertHas(shop.call("GET /v1/reconciliations"), "'mismatches':102", "'mismatches':100");
+    }
+
+    @Test
+    void aMismatchThatWasAcceptedByMistakeCanBeCorrected() {
+        shop.sell("p-1", "o-1");
+        String file = upload(HEADING + "charge,p-1,29.00,USD");
+        accept(file, 1);
+
+        assertHas(correct(file, 1), "correct: checked");
+        accept(file, 1);
+        assertHas(correct(file, 1), "correct: checked");
+        assertEquals(-2_900, shop.node.posted("provider:USD"));
+    }
+
+    @Test
+    void anUploadIsNotFinishedWhileMismatchesAreMissing() {
+        List<Mismatch> one = List.of(Mismatch.found(
+                Mismatch.Kind.MISSING_HERE,
+                "x",
+                "",
+                "1.00 USD",
+                100,
+                shop.committed().currencies(0).get(0)));
+        shop.submit(new BookCommand.Reconcile(0, new UtcDay(1), new Reconciliation.Counts(2, 0, 2), one, "sandbox"));
+        assertHas(shop.call("GET /v1/reconciliations"), "'stage':'provider'");
+
+        Reconciliation.Id id = shop.committed()
+                .reconciliations
+                .byTenant
+                .descending(0, Long.MAX_VALUE, 1)
+                .get(0)
+                .id();
+        shop.submit(new BookCommand.AddMismatches(id, 1, one));
+        assertHas(shop.call("GET /v1/reconciliations"), "'stage':'finished'");
     }
 }
