@@ -365,4 +365,16 @@ class WaitingMoneyTest {
         }
         assertHas(shop.balance(), "'pending':'0.00','payable':'99.00'");
     }
+
+    @Test
+    void aSaleThatWasPendingAtAWriteOffRepaysIt() {
+        market.schedule("s1", "monthly", 2);
+        sell("p-2", 30_000);
+        payOutAndRefund();
+        writeOff("s1", "90.00");
+        passHours(72);
+
+        assertHas(shop.balance(), "'pending':'0.00','payable':'180.00'");
+        assertEquals(0, shop.node.posted("written-off:s1"));
+    }
 }

@@ -1,8 +1,8 @@
 package io.windlass.features.payment.charges;
 
+import io.windlass.features.payment.payouts.Payouts;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.refunds.Refunds;
-import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.DelayedOrder;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Order;
@@ -108,8 +108,8 @@ public class SalePostings {
         if (days == 0) {
             makePayable(order, rate);
         } else {
-            UtcDay day = new UtcDay(UtcDay.at(moment.timeNanos()).number() + days + 1);
-            state.books.delays.put(new DelayedOrder(id, day.firstNanos(), rate));
+            long untilNanos = seller.schedule().orElseThrow().timing().delayEnd(moment.timeNanos());
+            state.books.delays.put(new DelayedOrder(id, untilNanos, rate));
         }
     }
 
@@ -127,6 +127,8 @@ public class SalePostings {
                 .move(pending, Ledger.PAYABLE + order.sellerId(), left - fee);
         entry(accounts, Purpose.of("fee", payment), order)
                 .move(pending, Ledger.FEES + payment.money().code(), fee);
+        Payouts.of(state, moment)
+                .recover(state.seller(payment, order), accounts.psp(), payment.createdAtNanos(), left - fee);
     }
 
     protected PayoutSchedule afterDelivery(PayoutSchedule schedule, long amount) {

@@ -264,6 +264,8 @@ public class ClaimPostings {
         Ledger.Entry entry = state.ledger.entry(accounts, payment.money(), purpose.with(order), moment);
         if (order.isDelivered()) {
             state.books.credit(accounts, order.sellerId(), 0, ofFee - amount, 0);
+            Payouts.of(state, moment)
+                    .adjustDelayed(state.seller(payment, order), payment.createdAtNanos(), ofFee - amount);
             Payouts.of(state, moment).dateDebt(new Seller.Id(id.tenant(), order.sellerId()));
             entry.move(Ledger.PAYABLE + order.sellerId(), provider, amount - ofFee)
                     .move(Ledger.FEES + payment.money().code(), provider, ofFee);

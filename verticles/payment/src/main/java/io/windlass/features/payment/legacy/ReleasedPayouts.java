@@ -147,4 +147,9 @@ final class ReleasedPayouts extends Payouts {
     protected void countReversed(PayoutStanding standing, long units) {
         state.books.payouts.put(standing.plusReversed(units, 0));
     }
+
+    @Override
+    public void adjustDelayed(Seller seller, long soldNanos, long change) {
+        // A delayed sum stayed whole.
+    }
 }

@@ -169,7 +169,7 @@ public class Payouts {
     }
 
     /**
-     * Repays a write-off from money that has just come back to a seller, who would otherwise get it twice.
+     * Repays a write-off from money that has just become payable, and would have covered the debt.
      *
      * @param sinceNanos the time of the sale or the payout; the money of those after the write-off is the seller's
      */
@@ -183,6 +183,14 @@ public class Payouts {
 
     private static ProviderTotal.Id writtenOff(Seller.Id id, Psp psp) {
         return new ProviderTotal.Id(id.tenant(), psp, Ledger.WRITTEN_OFF + id.sellerId());
+    }
+
+    /** Lets the delayed sums of format 4 follow a change in the payable money of a sale. */
+    public void adjustDelayed(Seller seller, long soldNanos, long change) {
+        seller.schedule()
+                .filter(one -> one.delayed().stream().anyMatch(sum -> sum.untilNanos() > moment.timeNanos()))
+                .map(one -> one.adjusted(soldNanos, change, moment.timeNanos()))
+                .ifPresent(one -> state.sellers.put(seller.with(Optional.of(one))));
     }
 
     /** Notes the time if a seller's payable balance has just become negative. */

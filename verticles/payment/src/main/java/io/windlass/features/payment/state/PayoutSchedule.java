@@ -6,6 +6,7 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.archive.GroupIndex;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,6 +78,11 @@ public record PayoutSchedule(
             return day.firstNanos();
         }
 
+        /** The time at which a delivery of {@code nanos} has waited its whole days. */
+        public long delayEnd(long nanos) {
+            return new UtcDay(UtcDay.at(nanos).number() + delayDays + 1).firstNanos();
+        }
+
         private boolean paysOn(LocalDate date) {
             return switch (interval) {
                 case WEEKLY -> date.getDayOfWeek().getValue() == anchor;
@@ -108,6 +114,27 @@ public record PayoutSchedule(
                 .filter(one -> one.untilNanos > nanos)
                 .mapToLong(Delayed::amount)
                 .sum();
+    }
+
+    /**
+     * A copy after the payable money of a sale has changed. Format 4 kept no day of delivery, so only a sale that is
+     * younger than the delay is known to be in a sum. Money leaves the earliest sums that can have it, and returns to
+     * the last, so that nothing is paid early.
+     */
+    public PayoutSchedule adjusted(long soldNanos, long change, long nowNanos) {
+        long earliest = timing.delayEnd(soldNanos);
+        if (timing.delayDays == 0 || earliest <= nowNanos) {
+            return this;
+        }
+        List<Delayed> sums = new ArrayList<>();
+        long rest = change;
+        for (Delayed sum : delayed) {
+            boolean isLast = sums.size() == delayed.size() - 1;
+            long part = sum.untilNanos >= earliest && (rest < 0 || isLast) ? Math.max(rest, -sum.amount) : 0;
+            sums.add(new Delayed(sum.untilNanos, sum.amount + part));
+            rest -= part;
+        }
+        return new PayoutSchedule(timing, nextNanos, List.copyOf(sums), refusal);
     }
 
     /** A copy after a run. */
