@@ -5,7 +5,6 @@ import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.ForgetLetters;
 import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.Deliveries;
-import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Orphans;
 import io.windlass.features.queue.state.Producer;
 import io.windlass.features.queue.state.Progress;
@@ -80,7 +79,7 @@ final class EndedRows {
 
     private void ofGroups() {
         due.addAll(ExpireMessages.due(rows, rows.deliveries.open.lanes(), deadlines, ROWS_MAX / Deliveries.BATCH_MAX));
-        add(rows.deliveries.byEnd.due(deadlines, ROWS_MAX), Delivery::id, ForgetLetters::new);
+        add(rows.deliveries.letters.expired(deadlines, ROWS_MAX), id -> id, ForgetLetters::new);
         add(rows.deliveries.letters.obsolete(any -> true, ROWS_MAX), id -> id, ForgetLetters::new);
         rows.readers.progress.sample(Hashes.mix(deadlines.nowNanos()), PROGRESS_SAMPLE).stream()
                 .filter(progress -> !progress.spans().isEmpty())

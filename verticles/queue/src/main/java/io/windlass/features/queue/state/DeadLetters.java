@@ -2,6 +2,7 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.RecordFollower;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -94,6 +95,22 @@ public final class DeadLetters implements RecordFollower<Delivery> {
                 .filter(letter -> letter.offset >= start)
                 .findFirst()
                 .map(letter -> new Head(lane, letter, quota));
+    }
+
+    /** Some letters that are older than today's retention. A log does not see the messages in Kafka expire. */
+    public List<Delivery.Id> expired(Deadlines deadlines, int limit) {
+        return lanes.keySet().stream()
+                .flatMap(lane -> expiredIn(lane, deadlines))
+                .limit(limit)
+                .toList();
+    }
+
+    private Stream<Delivery.Id> expiredIn(Progress.Id lane, Deadlines deadlines) {
+        long retentionNanos = topics.deliveries.retentionNanos(lane.lane());
+        return lanes.get(lane).byAge.stream()
+                .map(letter -> topics.deliveries.all.get(lane.at(letter.offset)))
+                .takeWhile(row -> deadlines.isDue(Math.max(row.endsAtNanos(), row.diedAtNanos() + retentionNanos)))
+                .map(Delivery::id);
     }
 
     /** Some letters whose message or group is gone. */

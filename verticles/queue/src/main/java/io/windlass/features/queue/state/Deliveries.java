@@ -2,7 +2,6 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
-import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
@@ -20,7 +19,6 @@ public final class Deliveries {
     private static final String REFUSAL = "refused by its reader";
 
     public final Records<Delivery.Id, Delivery> all;
-    public final SortedRecords<Delivery> byEnd;
     public final DeadLetters letters;
     public final OpenMessages open;
     private final Topics topics;
@@ -28,7 +26,6 @@ public final class Deliveries {
     Deliveries(TableSource source, Topics topics) {
         this.topics = topics;
         this.all = Delivery.ROWS.in(source);
-        this.byEnd = all.sortedBy(Delivery::endsAtNanos, Delivery::isDead);
         this.letters = new DeadLetters(topics);
         all.follow(letters);
         this.open = new OpenMessages(source, all, topics);
@@ -69,9 +66,6 @@ public final class Deliveries {
 
     /** Dead-letters a message; {@code reason} is empty if its consumer has given none. */
     public void bury(Progress from, long offset, int deliveries, String reason, Moment moment) {
-        long keepingNanos = topics.lane(from.id().lane())
-                .map(lane -> lane.keeping().nanos())
-                .orElse(0L);
         Delivery.Id id = from.id().at(offset);
         all.put(new Delivery(
                 id,
@@ -80,7 +74,7 @@ public final class Deliveries {
                 deliveries,
                 reason.isEmpty() ? REFUSAL : reason,
                 moment.timeNanos(),
-                moment.timeNanos() + keepingNanos,
+                moment.timeNanos() + retentionNanos(from.id().lane()),
                 key(id),
                 all.find(id).map(Delivery::receipt).orElse(0),
                 0,
@@ -89,6 +83,10 @@ public final class Deliveries {
                 false,
                 false,
                 Optional.empty()));
+    }
+
+    long retentionNanos(TopicPartition.Id lane) {
+        return topics.lane(lane).map(found -> found.keeping().nanos()).orElse(0L);
     }
 
     /** Whether the message or the group of a row is gone. */

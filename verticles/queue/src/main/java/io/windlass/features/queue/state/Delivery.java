@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param number the serial number of a dead letter; 0 for an open message
  * @param group the name of a dead letter's group
- * @param endsAtNanos when a dead letter is deleted; the message has expired by then
+ * @param endsAtNanos when the message of a dead letter has expired, unless the retention is raised meanwhile
  * @param key see {@link Keyed}
  * @param receipt the number of the poll that took it last
  * @param holder the hashed id of the member that took it last; 0 for none

@@ -80,6 +80,17 @@ class DeadLettersTest {
     }
 
     @Test
+    void aLongerRetentionAlsoKeepsTheLettersThatExist() {
+        refuse("orders-0-0-1");
+        refuse("orders-0-0-2");
+        shop.put("orders", "retention_hours", 20 * 24L);
+
+        shop.pass(Duration.ofDays(19));
+
+        assertTrue(letters().contains("poison"), letters());
+    }
+
+    @Test
     void aLetterEndsWithItsMessage() {
         refuse("orders-0-0-1");
         refuse("orders-0-0-2");
