@@ -10,11 +10,13 @@ import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +65,7 @@ class QueueIT {
                     .expect(200)
                     .has("/results/0/offset", acknowledgedOffset("p0 0"));
             repeat(server.client());
+            settleTheLargestPoll(server.client());
         }
     }
 
@@ -79,6 +82,24 @@ class QueueIT {
         }
         client.post("/v1/topics/a/messages", "{\"messages\":[{},{},{}]}", "Idempotency-Key", "k")
                 .expect(422);
+    }
+
+    private static void settleTheLargestPoll(Client client) {
+        String topic = "t".repeat(249);
+        client.put("/v1/topics/" + topic, "{}").expect(201);
+        client.post("/v1/topics/" + topic + "/messages", "{\"messages\":" + Collections.nCopies(1_000, "{}") + "}")
+                .expect(200);
+        String poll = "{\"member\":\"m\",\"topics\":[\"" + topic + "\"],\"limit\":1000,\"visible_seconds\":3600}";
+        List<String> receipts = Pattern.compile("\"receipt\":(\"[^\"]+\")")
+                .matcher(client.post("/v1/groups/g/poll", poll).expect(200).body())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        for (String action : List.of("extend", "nack", "ack")) {
+            client.post("/v1/groups/g/" + action, "{\"receipts\":" + receipts + "}")
+                    .expect(200)
+                    .has("/counted", "1000");
+        }
     }
 
     private String acknowledgedOffset(String value) {

@@ -3,13 +3,13 @@ package io.windlass.features.queue;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.groups.EndJoining;
+import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.Leave;
-import io.windlass.features.queue.groups.RemoveGroup;
 import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.legacy.Bury;
 import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.IndexNode;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -17,6 +17,7 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.membership.Roster;
 import io.windlass.features.queue.state.membership.RosterEntry;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.ForgetFragments;
@@ -28,6 +29,7 @@ import io.windlass.features.queue.topics.TurnIds;
 import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.CommittedViewFeature;
 import io.windlass.kernel.feature.Errand;
@@ -63,8 +65,8 @@ interface QueueDueWork
     /** Enough nodes of the index for 200,000 batches a second. */
     int NODES_MAX = 250;
 
-    /** A command with more rows would not fit into a frame of the log. */
-    int PROGRESS_MAX = 50_000;
+    /** The idle groups that expire at a time. */
+    int EXPIRIES_MAX = 100;
 
     /** How many of {@code logs} logs the queue began with. */
     int founded(int logs);
@@ -106,6 +108,14 @@ interface QueueDueWork
                         TransactionTimers.errands(committed),
                         OutboxTimers.errands(committed))
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    default List<Plan<Topics>> plans(Topics committed, Deadlines deadlines) {
+        return committed.readers.byDeadline.due(deadlines, EXPIRIES_MAX, QueueDueWork::isEmpty).stream()
+                .<Plan<Topics>>map(group -> logs -> GroupPlans.expire(
+                        group.id(), new Logs(group.id().tenant(), logs, Spreading.of(false, founded(logs)))))
                 .toList();
     }
 
@@ -154,14 +164,14 @@ interface QueueDueWork
     }
 
     private static void groups(ConsumerGroups groups, Deadlines deadlines, List<Command<Topics>> due) {
-        for (Group group : groups.byDeadline.due(deadlines, DUE_MAX)) {
+        for (Group group : groups.byDeadline.due(deadlines, DUE_MAX, one -> !isEmpty(one))) {
             // A new leader grants the phase of a rebalance its whole time again.
             long phaseNanos = group.roster()
                     .filter(one -> one.counts().kafka() > 0)
                     .map(Roster::rebalanceNanos)
                     .orElse(0L);
             if (deadlines.isDue(groups.sessions().ledSinceNanos() + phaseNanos)) {
-                due.add(atDeadline(groups, group));
+                due.add(new EndJoining(group.id()));
             }
         }
         Map<Integer, List<String>> silent = new LinkedHashMap<>();
@@ -179,15 +189,8 @@ interface QueueDueWork
         groups.spans.byDeath.due(deadlines, DUE_MAX).forEach(progress -> due.add(new Bury(progress.id())));
     }
 
-    private static Command<Topics> atDeadline(ConsumerGroups groups, Group group) {
-        if (group.state().phase() != Group.Phase.EMPTY) {
-            return new EndJoining(group.id());
-        }
-        List<Progress.Id> progress = groups.progressOf(group).stream()
-                .limit(PROGRESS_MAX)
-                .map(Progress::id)
-                .toList();
-        return new RemoveGroup(group.id(), progress, /* isForSilence= */ true);
+    private static boolean isEmpty(Group group) {
+        return group.state().phase() == Group.Phase.EMPTY;
     }
 
     @Override

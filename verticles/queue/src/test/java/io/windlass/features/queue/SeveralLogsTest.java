@@ -110,12 +110,27 @@ public class SeveralLogsTest {
     }
 
     @Test
-    void offsetsInAnotherLogOutliveTheirMessagesAndThenExpire() {
+    void aLivingGroupKeepsItsOffsetsInTheLogOfAQuietTopic() {
+        commit(new MemberId(ID, "", -1), 0);
+        put("busy", 1);
+
+        for (int week = 0; week < 20; week++) {
+            post("poll", "member", "m1", "topics", List.of("busy"));
+            pass(Duration.ofDays(7));
+        }
+
+        assertEquals(2, committed().size());
+    }
+
+    @Test
+    void anIdleGroupLeavesAllLogsHoweverLongTheirMessagesStay() {
+        queue.call("PUT /v1/topics/{topic}", "topic", FIRST, "retention_hours", 80_000L);
         commit(new MemberId(ID, "", -1), 0);
 
-        pass(Duration.ofDays(43));
+        pass(Duration.ofDays(29));
         assertEquals(2, committed().size());
         pass(Duration.ofDays(2));
+        pass(Duration.ofDays(31));
         assertEquals(List.of(), committed());
     }
 
@@ -207,6 +222,7 @@ public class SeveralLogsTest {
 
     private void pass(Duration time) {
         queue.partitions().forEach(log -> new CalledFeature<>(queue.feature(), log).pass(time));
+        Plans.runDue(queue.partitions());
     }
 
     private Answer run(Plan<Topics> plan) {

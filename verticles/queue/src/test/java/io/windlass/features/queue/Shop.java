@@ -34,7 +34,11 @@ public final class Shop {
     }
 
     public Shop(Unpacker unpacker) {
-        this.queue = new CalledFeature<>(new QueueFeature(unpacker));
+        this(new QueueFeature(unpacker));
+    }
+
+    public Shop(QueueFeature feature) {
+        this.queue = new CalledFeature<>(feature);
     }
 
     /** Stores a batch unchecked, as earlier versions did with compressed ones. */
@@ -101,6 +105,7 @@ public final class Shop {
     /** Lets time pass; questions see that by the newest event. */
     public void pass(Duration time) {
         queue.pass(time);
+        Plans.runDue(List.of(queue.live()));
         put("clock");
         send("clock", "value", "tick");
     }

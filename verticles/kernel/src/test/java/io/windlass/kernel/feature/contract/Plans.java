@@ -5,6 +5,8 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,6 +19,16 @@ public final class Plans {
     public static <S> Answer run(Plan<S> plan, List<LiveRun<S>> partitions) {
         CalledGroup<S> group = new CalledGroup<>(partitions.get(0).feature(), partitions);
         return run(plan.begin(partitions.size()), group, group::submit);
+    }
+
+    /** Runs the plans that the leaders of a group of partitions find due. */
+    public static <S> void runDue(List<LiveRun<S>> partitions) {
+        for (LiveRun<S> leader : partitions) {
+            if (leader.feature() instanceof ErrandFeature<S> feature) {
+                feature.plans(leader.committed, Deadlines.at(leader.next().timeNanos()))
+                        .forEach(plan -> run(plan, partitions));
+            }
+        }
     }
 
     /** The answer of a plan from {@code first} on; {@code execute} submits its routed commands. */

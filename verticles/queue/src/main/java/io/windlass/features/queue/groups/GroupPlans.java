@@ -14,10 +14,12 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,9 @@ import java.util.function.Function;
 
 /** Changes of a consumer group that reach the logs of all its topics. */
 public final class GroupPlans {
+    /** The receipts of one command, whose event must fit into the smallest frame of the log. */
+    private static final int RECEIPT_CHARS_MAX = 100_000;
+
     private GroupPlans() {}
 
     /** An offset as the log of its partition sees it. */
@@ -64,15 +69,22 @@ public final class GroupPlans {
             Function<List<BoundReceipt>, QueueCommand> command,
             Spreading spread) {
         return count -> {
-            Map<Integer, QueueCommand> commands = new TreeMap<>();
+            List<BoundReceipt> all = receipts.stream()
+                    .flatMap(words -> BoundReceipt.of(words).stream())
+                    .toList();
+            int pieceSize = RECEIPT_CHARS_MAX
+                    / receipts.stream().mapToInt(String::length).reduce(1, Math::max);
+            List<Verb.Intent<Topics>> pieces = new ArrayList<>();
             new Logs(group.tenant(), count, spread)
-                    .split(
-                            receipts.stream()
-                                    .flatMap(words -> BoundReceipt.of(words).stream())
-                                    .toList(),
-                            BoundReceipt::lane)
-                    .forEach((log, part) -> commands.put(log, command.apply(part)));
-            return Logs.submit(commands).then(answers -> {
+                    .split(all, BoundReceipt::lane)
+                    .forEach((log, part) -> {
+                        for (int from = 0; from < part.size(); from += pieceSize) {
+                            List<BoundReceipt> piece =
+                                    List.copyOf(part.subList(from, Math.min(part.size(), from + pieceSize)));
+                            pieces.add(new Verb.Intent<>(Route.at(log), command.apply(piece)));
+                        }
+                    });
+            return Plan.each(pieces, piece -> Plan.submit(piece)).then(answers -> {
                 long counted = answers.stream()
                         .mapToLong(one -> AnswerNumbers.of(one, "counted"))
                         .sum();
@@ -214,6 +226,27 @@ public final class GroupPlans {
         return commands.isEmpty()
                 ? Plan.refuse(QueueRejection.GROUP_NOT_FOUND)
                 : Logs.submit(commands).map(answers -> answers.get(0));
+    }
+
+    /**
+     * Removes a group from the logs in which its idle time has ended. Only the coordinator knows the members. While it
+     * has the group, an empty commit starts the idle time of the other logs again.
+     */
+    public static Step<Topics, Answer> expire(Group.Id group, Logs logs) {
+        int coordinator = logs.of(group.group());
+        return logs.readAll(new FindRemoval(group)).then(removals -> {
+            boolean isCoordinated = removals.get(coordinator).isPresent();
+            Map<Integer, QueueCommand> commands = new LinkedHashMap<>();
+            // The coordinator comes last, so that it repeats a plan that was interrupted.
+            for (int i = 1; i <= removals.size(); i++) {
+                int log = (coordinator + i) % removals.size();
+                boolean isRenewed = isCoordinated && log != coordinator;
+                removals.get(log)
+                        .ifPresent(removal -> commands.put(
+                                log, isRenewed ? SetOffsets.byOutsider(group, List.of()) : removal.ifIdle()));
+            }
+            return Logs.submit(commands).map(answers -> Logs.DONE);
+        });
     }
 
     private record FindRemoval(Group.Id id) implements RowLookup<Topics, Optional<RemoveGroup>> {

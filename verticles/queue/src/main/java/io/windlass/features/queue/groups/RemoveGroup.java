@@ -20,6 +20,14 @@ import java.util.Optional;
  */
 @Message(value = 0x080D, format = 2)
 public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean isForSilence) implements FreeingCommand {
+    /** A command with more rows would not fit into a frame of the log. */
+    private static final int PROGRESS_MAX = 50_000;
+
+    /** Returns a copy that deletes the group only if its idle time has ended. */
+    RemoveGroup ifIdle() {
+        return new RemoveGroup(group, progress.stream().limit(PROGRESS_MAX).toList(), /* isForSilence= */ true);
+    }
+
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Group> found = state.readers.groups.find(group);

@@ -21,6 +21,7 @@ import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.workers.EndLeases;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.endpoint.Plan;
@@ -29,6 +30,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.lang.annotation.Retention;
@@ -45,8 +47,8 @@ public final class GroupEndpoints {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** Room for 1,000 offsets of topics with the longest names. */
-    private static final int OFFSETS_BYTES_MAX = 512 << 10;
+    /** Room for 1,000 offsets or receipts of topics with the longest names. */
+    private static final int BODY_BYTES_MAX = 512 << 10;
 
     private GroupEndpoints() {}
 
@@ -96,13 +98,23 @@ public final class GroupEndpoints {
             String member) {
         public Step<Topics, Answer> run(Request request, int logs, Spreading spread) {
             long holder = Delivery.holderOf(member);
-            return Plan.submit(
-                            Route.at(new Logs(group.tenant(), logs, spread).of(group.group())),
-                            new Leave(group, List.of(member), false))
-                    .map(success -> Answer.done(out -> out.text("member", member)))
-                    .transform(answer -> request.writes(5)
-                            ? GroupCleanup.windUp(logs, new EndLeases.FindLeases(group, holder), answer)
-                            : GroupCleanup.windUp(logs, new GroupCleanup.FindHeld(group, holder), answer));
+            Logs all = new Logs(group.tenant(), logs, spread);
+            return request.writes(5)
+                    ? run(all, new EndLeases.FindLeases(group, holder))
+                    : run(all, new GroupCleanup.FindHeld(group, holder));
+        }
+
+        /** A member whose session has ended can still leave, as long as it holds messages. */
+        private <C extends QueueCommand> Step<Topics, Answer> run(Logs logs, RowLookup<Topics, Optional<C>> held) {
+            Answer left = Answer.done(out -> out.text("member", member));
+            return Plan.submit(Route.at(logs.of(group.group())), new Leave(group, List.of(member), false))
+                    .recover(refusal -> refusal instanceof Rejected
+                            ? logs.readAll(held)
+                                    .then(found -> found.stream().anyMatch(Optional::isPresent)
+                                            ? Plan.done(Plan.OK)
+                                            : Plan.refuse(refusal))
+                            : Plan.refuse(refusal))
+                    .then(() -> GroupCleanup.windUp(logs.count(), held, left));
         }
     }
 
@@ -203,7 +215,7 @@ public final class GroupEndpoints {
                                 OffsetsRequest.class,
                                 OffsetsSet.RESULT,
                                 (read, request) -> GroupPlans.reset(read.command(), spread.in(request)))
-                        .withBody(OFFSETS_BYTES_MAX),
+                        .withBody(BODY_BYTES_MAX),
                 RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag")
                         .reads(
                                 Group.Id.class,
@@ -230,6 +242,7 @@ public final class GroupEndpoints {
     }
 
     private static Endpoint<Topics> settles(RecordEndpoint head, Class<? extends Settlement> type, Spreading spread) {
-        return Endpoints.runs(head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread.in(request)));
+        return Endpoints.runs(head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread.in(request)))
+                .withBody(BODY_BYTES_MAX);
     }
 }

@@ -129,6 +129,16 @@ class WorkersTest {
     }
 
     @Test
+    void aMemberThatHoldsMessagesCanLeaveAfterItsSession() {
+        send("a1");
+        poll("m1");
+        shop.pass(Duration.ofSeconds(20));
+
+        assertEquals("DONE {\"member\":\"m1\"}", shop.answer("leave", "member", "m1"));
+        assertEquals(Set.of("a1"), poll("m2").keySet());
+    }
+
+    @Test
     void aMemberThatHasLeftCanStillExtendAndAcknowledge() {
         shop.put("orders", "max_deliveries", 1L);
         send("a1", "b1", "c1");
