@@ -83,6 +83,9 @@ queue:
   port: 0           # the Kafka protocol, usually 9092, with the host and TLS of http; 0: disabled
   advertised: ""    # the advertised listener, host:port, of this node in a container or behind NAT
   backend: embedded # kafka: the HTTP API serves the topics of kafka.servers
+  poll:
+    ahead: auto     # on: an HTTP member gets later messages of its partition before it acknowledges earlier ones;
+                    # off: it waits; auto: on for consumer groups that come from 0.4.0 or earlier
   transaction:
     seconds: 900    # the longest transaction.timeout.ms of a producer, as transaction.max.timeout.ms in Kafka
 

@@ -33,12 +33,7 @@ public record AccessConfig(
                 jwt(settings),
                 isLegacy,
                 counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress,
-                paysUnowned(settings));
-    }
-
-    private static Optional<Boolean> paysUnowned(Settings settings) {
-        String word = settings.matching(Setting.HOTEL_PAY_UNOWNED, "auto|on|off|true|false", "auto, on or off");
-        return word.equals("auto") ? Optional.empty() : Optional.of(word.matches("on|true"));
+                settings.onOrOff(Setting.HOTEL_PAY_UNOWNED));
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {

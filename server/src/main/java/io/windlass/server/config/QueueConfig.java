@@ -17,14 +17,20 @@ import java.util.regex.Pattern;
  * @param advertised the address that this node advertises, if it differs from the one that
  *     clients connect to
  * @param backend the Kafka cluster that stores the topics; empty if the node's logs do
+ * @param pollsAhead whether members may poll before they acknowledge; empty if the age of their group decides
  */
-public record QueueConfig(Optional<WireSettings> wire, Optional<Address> advertised, Optional<KafkaSettings> backend) {
+public record QueueConfig(
+        Optional<WireSettings> wire,
+        Optional<Address> advertised,
+        Optional<KafkaSettings> backend,
+        Optional<Boolean> pollsAhead) {
     private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]{1,255})]?:([1-9][0-9]{0,4})");
 
     static QueueConfig of(Settings settings, Optional<WireSettings> wire) {
+        Optional<Boolean> pollsAhead = settings.onOrOff(Setting.QUEUE_POLL_AHEAD);
         String backend = settings.text(Setting.QUEUE_BACKEND);
         if (backend.equals("embedded")) {
-            return new QueueConfig(wire, advertised(settings), Optional.empty());
+            return new QueueConfig(wire, advertised(settings), Optional.empty(), pollsAhead);
         }
         if (!backend.equals("kafka")) {
             throw new SettingsException("queue.backend is embedded or kafka, not " + backend);
@@ -36,7 +42,7 @@ public record QueueConfig(Optional<WireSettings> wire, Optional<Address> adverti
         if (wire.isPresent()) {
             throw new SettingsException("with queue.backend=kafka clients connect to Kafka itself: set queue.port=0");
         }
-        return new QueueConfig(wire, advertised(settings), kafka);
+        return new QueueConfig(wire, advertised(settings), kafka, pollsAhead);
     }
 
     private static Optional<Address> advertised(Settings settings) {

@@ -37,6 +37,7 @@ public enum Setting {
     QUEUE_ADVERTISED(""),
     QUEUE_TRANSACTION_SECONDS("900"),
     QUEUE_BACKEND("embedded"),
+    QUEUE_POLL_AHEAD("auto"),
     KAFKA_SERVERS(""),
     KAFKA_TOPIC("windlass-events"),
     WALLET_TOPIC(""),

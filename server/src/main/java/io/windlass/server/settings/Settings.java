@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /** The values in effect. Immutable. */
@@ -77,6 +78,12 @@ public final class Settings {
             throw wrong(setting, wanted);
         }
         return text(setting);
+    }
+
+    /** A switch, which is empty for {@code auto}. */
+    public Optional<Boolean> onOrOff(Setting setting) {
+        String word = matching(setting, "auto|on|off|true|false", "auto, on or off");
+        return word.equals("auto") ? Optional.empty() : Optional.of(word.matches("on|true"));
     }
 
     /** Parses a value as a non-negative integer. */

@@ -19,14 +19,16 @@ import java.util.Optional;
  * @param batches the memory for decompressing and decoding batches
  * @param spreads whether the partitions of new topics spread over the logs
  */
-public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boolean spreads, int founded) {
+public record QueueBackend(
+        Optional<KafkaBackend> kafka, MemoryPool batches, boolean spreads, int founded, Optional<Boolean> pollsAhead) {
     /** Only a placed cluster spreads topics, because a send for several logs takes longer. */
     static QueueBackend of(NodeConfig config, Vertx vertx) {
         return new QueueBackend(
                 config.queue().backend().map(settings -> new KafkaBackend(vertx, settings)),
                 config.memory().pool(MemoryPart.BATCHES),
                 config.peers().placement().replicas() > 0,
-                config.groups().of(GroupKind.QUEUE).in(0).partitions());
+                config.groups().of(GroupKind.QUEUE).in(0).partitions(),
+                config.queue().pollsAhead());
     }
 
     /** Returns {@code features} with this store as the queue's back end. */
@@ -38,8 +40,8 @@ public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boo
         if (!(feature instanceof QueueFeature)) {
             return feature;
         }
-        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches), spreads, founded);
-        return kafka.map(queue::backedBy).orElse(queue);
+        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches), spreads, founded, pollsAhead);
+        return kafka.map(broker -> queue.backedBy(broker, pollsAhead)).orElse(queue);
     }
 
     void stop() {

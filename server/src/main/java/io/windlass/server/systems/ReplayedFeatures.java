@@ -9,6 +9,7 @@ import io.windlass.server.config.GroupKind;
 import io.windlass.server.partitions.Replicas;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,7 +19,8 @@ public final class ReplayedFeatures {
 
     /** Returns the features by partition number; partitions of one group have equal lists. */
     public static SortedMap<Integer, List<Feature<?>>> of(ReadableDisk disk) throws IOException {
-        QueueFeature queue = new QueueFeature(new RecordUnpacker(), false, GroupCounts.founded(disk, GroupKind.QUEUE));
+        QueueFeature queue = new QueueFeature(
+                new RecordUnpacker(), false, GroupCounts.founded(disk, GroupKind.QUEUE), Optional.empty());
         List<Feature<?>> all = Features.all().stream()
                 .<Feature<?>>map(one -> one instanceof QueueFeature ? queue : one)
                 .toList();

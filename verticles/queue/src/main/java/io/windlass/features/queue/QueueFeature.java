@@ -78,15 +78,19 @@ public final class QueueFeature
      * @param spreads whether the partitions of a new topic spread over the logs
      */
     public QueueFeature(Unpacker unpacker, boolean spreads) {
-        this(unpacker, spreads, Spreading.NONE.founded());
+        this(unpacker, spreads, Spreading.NONE.founded(), Optional.empty());
     }
 
-    /** Creates the feature for a queue that began with {@code founded} logs, and may gain more. */
-    public QueueFeature(Unpacker unpacker, boolean spreads, int founded) {
+    /**
+     * Creates the feature for a queue that began with {@code founded} logs, and may gain more.
+     *
+     * @param pollsAhead whether members may poll before they acknowledge; if empty, those of groups from before format 5 may
+     */
+    public QueueFeature(Unpacker unpacker, boolean spreads, int founded, Optional<Boolean> pollsAhead) {
         this.unpacker = unpacker;
         this.spread = Spreading.of(spreads, founded);
         this.incarnation = () -> 0;
-        this.endpoints = QueueEndpoints.all(unpacker, spread, SpanRound.over(new LogSource(unpacker)));
+        this.endpoints = QueueEndpoints.all(unpacker, spread, pollsAhead, SpanRound.over(new LogSource(unpacker)));
     }
 
     private QueueFeature(
@@ -98,8 +102,9 @@ public final class QueueFeature
     }
 
     /** The same endpoints over the topics of a Kafka cluster. */
-    public QueueFeature backedBy(RemoteBroker kafka) {
-        return new QueueFeature(unpacker, spread, RemoteEndpoints.of(kafka, unpacker, spread, endpoints), incarnation);
+    public QueueFeature backedBy(RemoteBroker kafka, Optional<Boolean> pollsAhead) {
+        return new QueueFeature(
+                unpacker, spread, RemoteEndpoints.of(kafka, unpacker, spread, pollsAhead, endpoints), incarnation);
     }
 
     @Override

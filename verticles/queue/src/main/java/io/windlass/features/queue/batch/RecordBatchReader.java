@@ -183,6 +183,15 @@ public final class RecordBatchReader implements AutoCloseable {
         return new KeyedValue(time, key, value, headers);
     }
 
+    /** Decodes the time of the current record, and its key unless that is large. No further record can be read. */
+    public KeyedValue withoutContent() throws BatchException {
+        long time = timestampMillis();
+        int length = length();
+        Optional<ByteBuffer> key =
+                length < 0 || length > Batch.BYTES_MAX ? Optional.empty() : Optional.of(in.take(length));
+        return new KeyedValue(time, key, Optional.empty(), List.of());
+    }
+
     /** The bytes that were decompressed so far. */
     public int position() {
         return in.position();

@@ -50,10 +50,17 @@ public final class RemoteEndpoints {
     private final Remote remote;
     private final Unpacker unpacker;
     private final Spreading spread;
+    private final Optional<Boolean> pollsAhead;
     private final Endpoint<Topics> embedded;
 
-    private RemoteEndpoints(Remote remote, Unpacker unpacker, Spreading spread, Endpoint<Topics> embedded) {
+    private RemoteEndpoints(
+            Remote remote,
+            Unpacker unpacker,
+            Spreading spread,
+            Optional<Boolean> pollsAhead,
+            Endpoint<Topics> embedded) {
         this.spread = spread;
+        this.pollsAhead = pollsAhead;
         this.remote = remote;
         this.unpacker = unpacker;
         this.embedded = embedded;
@@ -75,9 +82,13 @@ public final class RemoteEndpoints {
     }
 
     public static List<Endpoint<Topics>> of(
-            RemoteBroker broker, Unpacker unpacker, Spreading spread, List<Endpoint<Topics>> embedded) {
+            RemoteBroker broker,
+            Unpacker unpacker,
+            Spreading spread,
+            Optional<Boolean> pollsAhead,
+            List<Endpoint<Topics>> embedded) {
         return embedded.stream()
-                .map(one -> new RemoteEndpoints(new Remote(broker), unpacker, spread, one).replacement())
+                .map(one -> new RemoteEndpoints(new Remote(broker), unpacker, spread, pollsAhead, one).replacement())
                 .toList();
     }
 
@@ -105,7 +116,7 @@ public final class RemoteEndpoints {
             case "GET dead-letter-topics" ->
                 runs(LetterTopics.class, (in, asked) -> asked.plan().begin(in.logs.count()));
             case "POST poll" ->
-                runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request, unpacker));
+                runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request, unpacker, pollsAhead));
             case "POST ack" ->
                 runs(GroupEndpoints.AckRequest.class, (in, ack) -> in.groups().settle(ack));
             case "POST nack" ->

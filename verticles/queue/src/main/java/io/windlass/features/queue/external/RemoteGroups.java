@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -34,9 +35,11 @@ import java.util.Set;
  * so any node serves any member. Committed offsets are copied to Kafka.
  */
 record RemoteGroups(Remote remote, Logs logs) {
-    Step<Topics, Answer> poll(PollRequest request, Request client, Unpacker unpacker) {
+    Step<Topics, Answer> poll(PollRequest request, Request client, Unpacker unpacker, Optional<Boolean> pollsAhead) {
         PollRound.Runner rounds = ClaimRound.over(
-                new RemoteStore(remote, new LogStore(unpacker)), SpanRound.over(new RemoteSource(remote, logs)));
+                new RemoteStore(remote, new LogStore(unpacker)),
+                pollsAhead,
+                SpanRound.over(new RemoteSource(remote, logs)));
         Plan<Topics> poll = Poll.plan(request, rounds, logs.spread(), client);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)

@@ -138,7 +138,7 @@ record RemoteMessages(Remote remote, Logs logs) {
             NamedPartition lane = new NamedPartition(topic, at.partition());
             for (KeyedValue content :
                     kafka.read(lane, at.offset(), at.offset() + 1, 1).messages().values()) {
-                page.add(ReadLetters.Told.of(letters.get(i), content));
+                page.add(ReadLetters.Told.of(letters.get(i), content, 0));
                 bytes += content.bytes();
             }
         }

@@ -26,23 +26,25 @@ public final class ClaimRound {
     private final PollRequest request;
     private final PollRound round;
     private final MessageStore store;
+    private final Optional<Boolean> pollsAhead;
     private final List<Polled.Given> messages = new ArrayList<>();
     private int bytes;
 
     /** The refusal that the member gets if it gets no message. */
     private Optional<Answer> obstacle = Optional.empty();
 
-    private ClaimRound(Poll poll, PollRound round, MessageStore store) {
+    private ClaimRound(Poll poll, PollRound round, MessageStore store, Optional<Boolean> pollsAhead) {
         this.poll = poll;
         this.request = poll.request;
         this.round = round;
         this.store = store;
+        this.pollsAhead = pollsAhead;
     }
 
     /** Runs rounds over {@code store}, or during an upgrade those of {@code inFormat4}. */
-    public static PollRound.Runner over(MessageStore store, PollRound.Runner inFormat4) {
+    public static PollRound.Runner over(MessageStore store, Optional<Boolean> pollsAhead, PollRound.Runner inFormat4) {
         return (poll, round, waitNanos) -> poll.client.writes(5)
-                ? new ClaimRound(poll, round, store).run(waitNanos)
+                ? new ClaimRound(poll, round, store, pollsAhead).run(waitNanos)
                 : inFormat4.run(poll, round, waitNanos);
     }
 
@@ -114,7 +116,8 @@ public final class ClaimRound {
                 request.member(),
                 log == poll.coordinator,
                 request.share(),
-                request.limit() - messages.size());
+                request.limit() - messages.size(),
+                pollsAhead.orElse(round.group().predatesFormat5()));
     }
 
     /** A command that came too late is no failure. */

@@ -3,6 +3,7 @@ package io.windlass.features.queue.http;
 import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.workers.Claim;
@@ -19,11 +20,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Gives receipts to the messages of a lease. A lease knows only offsets, so some may need a correction: those without a
- * message are done, and those that were not read go back.
+ * message are done, those that were not read go back, and one that is too large becomes a dead letter.
  */
 final class Handover {
     private final Route log;
@@ -32,6 +34,10 @@ final class Handover {
     private final List<Polled.Given> given = new ArrayList<>();
     private final List<EndLeases.Held> done = new ArrayList<>();
     private final List<EndLeases.Held> undelivered = new ArrayList<>();
+    private final List<EndLeases.Held> tooLarge = new ArrayList<>();
+
+    /** Names the message that is too large, which a read returns alone. */
+    private Optional<Answer> obstacle = Optional.empty();
 
     Handover(Route log, Claim claim, Claimed claimed) {
         this.log = log;
@@ -52,7 +58,8 @@ final class Handover {
             }
         }
         return Plan.each(longer.entrySet(), one -> leaseBeyond(one.getKey(), one.getValue()))
-                .then(this::correct);
+                .then(this::correct)
+                .then(messages -> obstacle.isPresent() ? Plan.refuse(obstacle.get()) : Plan.done(messages));
     }
 
     private void sort(Portion portion, MessageStore.Bodies bodies, int receipt) {
@@ -87,6 +94,15 @@ final class Handover {
     }
 
     private void give(Portion portion, ReadMessage message, int number) {
+        if (message.isOmitted()) {
+            tooLarge.add(held(portion, message.offset(), number));
+            obstacle = Optional.of(Answer.rejected(QueueRejection.MESSAGE_TOO_LARGE, out -> {
+                out.text("topic", portion.topic());
+                out.number("partition", message.partition());
+                out.number("offset", message.offset());
+            }));
+            return;
+        }
         int delivery = portion.deliveries() + 1;
         Receipt receipt = new Receipt(portion.topic(), message.partition(), message.offset(), delivery);
         given.add(new Polled.Given(portion.topic(), message, delivery, new BoundReceipt(receipt, number).words()));
@@ -100,7 +116,7 @@ final class Handover {
     }
 
     private Step<Topics, List<Polled.Given>> correct() {
-        EndLeases correction = new EndLeases(done, List.of(), undelivered);
+        EndLeases correction = new EndLeases(done, List.of(), undelivered, tooLarge);
         if (correction.isEmpty()) {
             return Plan.done(given);
         }

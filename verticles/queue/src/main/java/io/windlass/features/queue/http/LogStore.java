@@ -61,13 +61,17 @@ public record LogStore(Unpacker unpacker) implements MessageStore {
                                 lane -> indexes.put(portion, rows.indexes.from(lane, start(portion, lane), batches)));
             }
             return MessageDecoder.trace(unpacker, bytesWanted, reader -> {
+                reader.omitLarge();
                 List<Bodies> all = Bodies.ofEach(portions, bytesWanted, (portion, visitor) -> {
                     LaneIndex index = indexes.get(portion);
                     return index == null
                             ? portion.to()
                             : reader.read(index, portion.topic(), start(portion, index.lane()), visitor);
                 });
-                return later -> Lookup.done(found, all);
+                List<Bodies> sized = all.stream()
+                        .map(one -> one.omitting(reader.omittedBytes()))
+                        .toList();
+                return later -> Lookup.done(found, sized);
             });
         }
 

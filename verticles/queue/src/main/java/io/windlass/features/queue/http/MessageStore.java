@@ -37,6 +37,17 @@ public interface MessageStore {
             return new Bodies(messages, Math.min(end, next), bytes[0]);
         }
 
+        Bodies omitting(int omittedBytes) {
+            return omittedBytes == 0
+                    ? this
+                    : new Bodies(
+                            messages.stream()
+                                    .map(one -> one.omitting(omittedBytes))
+                                    .toList(),
+                            next,
+                            bytes);
+        }
+
         /** Reads one portion after the other, until one is incomplete or the bytes are reached. */
         public static List<Bodies> ofEach(
                 List<Portion> portions, int bytesWanted, ToLongBiFunction<Portion, MessageDecoder.Visitor> reading) {

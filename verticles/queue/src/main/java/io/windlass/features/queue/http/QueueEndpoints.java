@@ -5,16 +5,18 @@ import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** All HTTP endpoints of the queue. */
 public final class QueueEndpoints {
     private QueueEndpoints() {}
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread, PollRound.Runner pollsOfFormat4) {
+    public static List<Endpoint<Topics>> all(
+            Unpacker unpacker, Spreading spread, Optional<Boolean> pollsAhead, PollRound.Runner pollsOfFormat4) {
         return Stream.of(
                         TopicEndpoints.all(unpacker, spread),
-                        GroupEndpoints.all(ClaimRound.over(new LogStore(unpacker), pollsOfFormat4), spread),
+                        GroupEndpoints.all(ClaimRound.over(new LogStore(unpacker), pollsAhead, pollsOfFormat4), spread),
                         LetterEndpoints.all(unpacker, spread))
                 .flatMap(List::stream)
                 .toList();

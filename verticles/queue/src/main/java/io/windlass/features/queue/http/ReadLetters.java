@@ -95,9 +95,10 @@ public final class ReadLetters implements Plan<Topics> {
 
             @Property(value = "When it became a dead letter.", example = "2026-11-22T09:00:00.000000000Z")
             long diedAtNanos) {
-        public static Told of(Delivery letter, KeyedValue content) {
+        public static Told of(Delivery letter, KeyedValue content, int omittedBytes) {
             return new Told(
-                    ReadMessage.of(letter.id().partition(), letter.id().offset(), content),
+                    ReadMessage.of(letter.id().partition(), letter.id().offset(), content)
+                            .omitting(omittedBytes),
                     letter.group(),
                     letter.deliveries(),
                     letter.reason(),
@@ -168,6 +169,7 @@ public final class ReadLetters implements Plan<Topics> {
                     .map(letter -> index(committed, letter.id()))
                     .toList();
             return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> {
+                reader.omitLarge();
                 Part part = read(reader, letters, indexes);
                 return rows -> Lookup.done(found, part);
             });
@@ -195,7 +197,7 @@ public final class ReadLetters implements Plan<Topics> {
         long offset = letter.id().offset();
         MessageDecoder.Visitor one = (at, content) -> {
             if (at == offset) {
-                messages.add(Told.of(letter, content));
+                messages.add(Told.of(letter, content, reader.omittedBytes()));
             }
             return false;
         };

@@ -76,6 +76,16 @@ public record ReadMessage(
                 isMap ? Optional.empty() : Optional.of(listed));
     }
 
+    /** Returns a copy whose size includes the bytes that its reader has omitted. */
+    ReadMessage omitting(int bytes) {
+        return new ReadMessage(
+                partition, offset, sentAtNanos, key, value, headers, size + bytes, crc, encoding, headerList);
+    }
+
+    boolean isOmitted() {
+        return value.isEmpty() && size > 0;
+    }
+
     private static Headers headers(KeyedValue content) {
         Map<String, String> texts = new TreeMap<>();
         for (KeyedValue.Header header : content.headers()) {

@@ -97,7 +97,7 @@ public final class ConsumerGroups {
 
     /** The roster of a group, or for one of format 4 the sums over its members. */
     public Roster roster(Group group) {
-        Roster roster = group.roster().orElse(Roster.EMPTY);
+        Roster roster = group.roster().orElseGet(() -> Roster.empty(group.predatesFormat5()));
         for (String id : group.members()) {
             roster = roster.counting(member(group, id).orElseThrow(), 1);
         }
@@ -232,11 +232,10 @@ public final class ConsumerGroups {
 
     /**
      * Keeps the progress of a group that another log coordinates. This log does not see whether the
-     * group has members, so the idle time begins when the messages that it has read have expired.
+     * group has members, and asks the coordinator at the deadline.
      */
     public void retain(Group.Id id, TopicPartition.Id lane, Moment moment) {
-        long keepingNanos =
-                topics.lane(lane).map(found -> found.keeping().nanos()).orElse(0L);
+        long keepingNanos = topics.deliveries.retentionNanos(lane);
         Group group = group(id);
         Group.State later = group.state().empty(moment.timeNanos() + keepingNanos);
         if (!groups.contains(id) || later.deadlineAtNanos() > group.state().deadlineAtNanos()) {

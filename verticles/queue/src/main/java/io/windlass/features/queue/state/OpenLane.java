@@ -46,6 +46,9 @@ public final class OpenLane {
     /** The backlogs whose key has no open message. */
     private final NavigableSet<Backlog> drained = new TreeSet<>(BY_START);
 
+    private final NavigableSet<Backlog> uncounted = new TreeSet<>(
+            Comparator.comparingLong(Backlog::uncounted).reversed().thenComparing(BY_START));
+
     private long backlogged;
 
     private record Entry(long offset, long key, boolean isWaiting, long visibleAtNanos, long holder) {
@@ -92,6 +95,12 @@ public final class OpenLane {
         return out.ceiling(Entry.at(start)) != null;
     }
 
+    /** Whether the first message from {@code start} on that is out is with the member {@code holder}. */
+    public boolean isOutWith(long holder, long start) {
+        Entry first = out.ceiling(Entry.at(start));
+        return first != null && first.holder == holder;
+    }
+
     public boolean hasRedriven() {
         return !redriven.isEmpty();
     }
@@ -130,7 +139,12 @@ public final class OpenLane {
 
     /** The backlogs that begin at {@code from} or later, in that order. */
     public Stream<Backlog> backlogs(long from) {
-        return backlogs.tailSet(new Backlog(new Backlog.Id(id, Long.MIN_VALUE), from, 0)).stream();
+        return backlogs.tailSet(new Backlog(new Backlog.Id(id, Long.MIN_VALUE), from, 0, 0)).stream();
+    }
+
+    /** The backlogs with {@link Backlog#uncounted} offsets, those with the most first. */
+    public Stream<Backlog> uncounted() {
+        return uncounted.stream();
     }
 
     long backlogged() {
@@ -193,6 +207,7 @@ public final class OpenLane {
         long key = row.id().key();
         setTurn(key, false);
         include(backlogs, row, isPresent);
+        include(uncounted, row, isPresent && row.uncounted() > 0);
         backlogsByKey.compute(key, (same, before) -> isPresent ? row : null);
         backlogged += isPresent ? row.count() : -row.count();
         setTurn(key, true);

@@ -34,7 +34,7 @@ public final class RosterRebalance implements Rebalance {
     /** Gives the group its roster, in any phase. */
     public void open() {
         List<GroupMember> listed = readers.members(group).toList();
-        group = group.with(Roster.EMPTY);
+        group = group.with(Roster.empty(group.predatesFormat5()));
         listed.forEach(member -> put(member, statusOfListed(member)));
         if (listed.isEmpty()) {
             group = group.with(group.state().empty(nowNanos));

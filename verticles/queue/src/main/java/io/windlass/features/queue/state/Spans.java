@@ -55,8 +55,9 @@ public final class Spans {
                             staged(id.at(offset), span, hashes.getOrDefault(offset, Keyed.NO_KEY), nowNanos)));
         }
         for (Keyed first : keys.backlogs()) {
+            long offsets = before.next() - first.offset();
             topics.deliveries.open.backlogs.put(
-                    new Backlog(new Backlog.Id(id, first.hash()), first.offset(), before.next() - first.offset()));
+                    new Backlog(new Backlog.Id(id, first.hash()), first.offset(), offsets, offsets));
         }
         openKeys.removeIfPresent(id);
         topics.deliveries.open.advance(before.without(before.spans()), before.next());

@@ -31,6 +31,8 @@ public final class MessageDecoder {
     private long bytesLeft;
     private long workLeft = Unpacker.BYTES_MAX;
     private long heldBytes;
+    private boolean omitsLarge;
+    private int omittedBytes;
 
     /** The partition that a refusal names, unless the request does. */
     private Document partition = out -> {};
@@ -59,6 +61,16 @@ public final class MessageDecoder {
                 unpacker.memory().release(reader.heldBytes);
             }
         });
+    }
+
+    /** Lets a message that is too large come with only its time and key, as the only one of this reader. */
+    public void omitLarge() {
+        omitsLarge = true;
+    }
+
+    /** The size of the message whose content was omitted, or 0. */
+    public int omittedBytes() {
+        return omittedBytes;
     }
 
     public boolean isFull() {
@@ -141,6 +153,12 @@ public final class MessageDecoder {
             if (at < offset) {
                 records.skip();
                 continue;
+            }
+            if (omitsLarge && heldBytes == 0 && bytes > RecordBatchReader.messageBytesMax(unpacker)) {
+                omittedBytes = bytes;
+                bytesLeft = 0;
+                visitor.take(at, records.withoutContent());
+                return at + 1;
             }
             if (!reserve(bytes, at)) {
                 return at;

@@ -23,24 +23,29 @@ import java.util.Optional;
  * @param done offsets without a message, and messages that are acknowledged on delivery
  * @param returned messages that come again, without the loss of an attempt
  * @param undelivered messages that their poll has left out of its answer
+ * @param tooLarge messages that no poll can carry, and that become dead letters
  */
 @Message(value = 0x0862, format = 5)
-public record EndLeases(List<Held> done, List<Held> returned, List<Held> undelivered) implements FreeingCommand {
+public record EndLeases(List<Held> done, List<Held> returned, List<Held> undelivered, List<Held> tooLarge)
+        implements FreeingCommand {
     /** The member of the answer that counts the done offsets. */
     public static final String DONE = "done";
+
+    private static final String TOO_LARGE = "too large for HTTP: use a Kafka client, or raise batches in memory.parts";
 
     /** An offset under the lease with the number {@link Claimed#receipt}. */
     public record Held(Delivery.Id id, int receipt) {}
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        EndLeases valid = new EndLeases(current(state, done), current(state, returned), current(state, undelivered));
+        EndLeases valid = new EndLeases(
+                current(state, done), current(state, returned), current(state, undelivered), current(state, tooLarge));
         LeasesEnded event = new LeasesEnded(valid);
         return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
     }
 
     public boolean isEmpty() {
-        return done.isEmpty() && returned.isEmpty() && undelivered.isEmpty();
+        return done.isEmpty() && returned.isEmpty() && undelivered.isEmpty() && tooLarge.isEmpty();
     }
 
     private static List<Held> current(Topics state, List<Held> all) {
@@ -65,6 +70,14 @@ public record EndLeases(List<Held> done, List<Held> returned, List<Held> undeliv
                 rows.put(row.in(Delivery.Stage.RETURNED, row.visibleAtNanos()));
             }
             cause.undelivered.forEach(one -> rows.put(rows.get(one.id).undelivered()));
+            for (Held one : cause.tooLarge) {
+                state.deliveries.bury(
+                        state.readers.progress.get(one.id.progress()),
+                        one.id.offset(),
+                        rows.get(one.id).deliveries(),
+                        TOO_LARGE,
+                        moment);
+            }
             cause.done.forEach(one -> rows.removeIfPresent(one.id));
         }
 
@@ -89,7 +102,7 @@ public record EndLeases(List<Held> done, List<Held> returned, List<Held> undeliv
                     .toList();
             return held.isEmpty()
                     ? ConvertSpans.due(rows, lanes.stream())
-                    : Optional.of(new EndLeases(List.of(), held, List.of()));
+                    : Optional.of(new EndLeases(List.of(), held, List.of(), List.of()));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.windlass.features.queue.state.OpenLane;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.Optional;
@@ -23,10 +24,18 @@ record GroupLane(String topic, TopicPartition partition, Progress progress, Open
     }
 
     LongStream ready(Worker worker) {
-        return open.ready(worker.share(), worker.holder(), partition.start());
+        return open.ready(share(worker), worker.holder(), partition.start());
     }
 
     boolean admitsNew(Worker worker) {
-        return open.admitsNew(worker.share(), partition.start());
+        return open.admitsNew(share(worker), partition.start());
+    }
+
+    /** A member that polls ahead does not wait for its own messages. */
+    private Sharing share(Worker worker) {
+        boolean isAhead = worker.pollsAhead()
+                && worker.share() == Sharing.PARTITIONS
+                && open.isOutWith(worker.holder(), partition.start());
+        return isAhead ? Sharing.MESSAGES : worker.share();
     }
 }

@@ -44,6 +44,11 @@ final class KeyAdmission {
                 keys.messages().stream().collect(Collectors.groupingBy(Keyed::hash, TreeMap::new, Collectors.toList()));
         switch (scan.purpose()) {
             case UNREAD -> identify();
+            case UNCOUNTED ->
+                lane.uncounted()
+                        .takeWhile(one -> progress.next() - one.uncounted() < keys.to())
+                        .limit(backlogsMax)
+                        .forEach(one -> count(one, byKey.getOrDefault(one.id().key(), List.of())));
             case NEW -> byKey.forEach(this::admit);
             case BACKLOG -> {
                 Backlog due = scan.due().orElseThrow();
@@ -67,6 +72,14 @@ final class KeyAdmission {
                 .forEach(offset -> opened.add(new Keyed(offset, hashes.getOrDefault(offset, Keyed.NO_KEY))));
     }
 
+    private void count(Backlog backlog, List<Keyed> ofKey) {
+        long from = progress.next() - backlog.uncounted();
+        long own = ofKey.stream().filter(one -> one.offset() >= from).count();
+        long others = keys.to() - from - own;
+        before.add(backlog);
+        after.add(new Backlog(backlog.id(), backlog.from(), backlog.count() - others, progress.next() - keys.to()));
+    }
+
     private void admit(long key, List<Keyed> messages) {
         Backlog.Id id = new Backlog.Id(progress.id(), key);
         Optional<Backlog> known = rows.open.backlogs.find(id);
@@ -75,8 +88,8 @@ final class KeyAdmission {
             return;
         }
         known.ifPresent(before::add);
-        Backlog grown = known.orElseGet(() -> new Backlog(id, rest.get(0).offset(), 0));
-        after.add(new Backlog(id, grown.from(), grown.count() + rest.size()));
+        Backlog grown = known.orElseGet(() -> new Backlog(id, rest.get(0).offset(), 0, 0));
+        after.add(new Backlog(id, grown.from(), grown.count() + rest.size(), 0));
         rest.stream()
                 .filter(one -> rows.dead(progress.id().at(one.offset())).isPresent())
                 .forEach(revived::add);
@@ -91,7 +104,7 @@ final class KeyAdmission {
         long count = rest.size() + Math.min(backlog.count() - messages.size(), unreadOffsets);
         before.add(backlog);
         if (count > 0) {
-            after.add(new Backlog(backlog.id(), from, count));
+            after.add(new Backlog(backlog.id(), from, count, 0));
         }
     }
 

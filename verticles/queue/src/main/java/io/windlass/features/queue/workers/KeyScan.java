@@ -31,6 +31,8 @@ record KeyScan(GroupLane lane, Purpose purpose, long from, long end, Optional<Ba
     enum Purpose {
         /** Those that the group has opened before it shared by key. */
         UNREAD,
+        /** Those in the backlogs of format 4, to count them. */
+        UNCOUNTED,
         BACKLOG,
         NEW
     }
@@ -54,6 +56,7 @@ record KeyScan(GroupLane lane, Purpose purpose, long from, long end, Optional<Ba
         Map<KeyScan, LaneIndex> indexes = new LinkedHashMap<>();
         scans.forEach(scan -> indexes.put(scan, rows.indexes.from(scan.lane.partition(), scan.from, MESSAGES_MAX)));
         return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> {
+            reader.omitLarge();
             List<Keys> all = readAll(reader, indexes);
             return later -> Lookup.done(found, command(later, worker, all));
         });
@@ -62,9 +65,14 @@ record KeyScan(GroupLane lane, Purpose purpose, long from, long end, Optional<Ba
     private static Optional<KeyScan> of(Topics rows, GroupLane lane, Sharing share) {
         long start = lane.partition().start();
         long next = lane.progress().next();
-        Optional<KeyScan> backlog = lane.open()
+        Optional<KeyScan> counting = lane.open()
+                .uncounted()
+                .findFirst()
+                .map(first -> Math.max(start, next - first.uncounted()))
+                .map(from -> new KeyScan(lane, Purpose.UNCOUNTED, from, next, Optional.empty()));
+        Optional<KeyScan> backlog = counting.or(() -> lane.open()
                 .dueBacklog(share)
-                .map(due -> new KeyScan(lane, Purpose.BACKLOG, Math.max(start, due.from()), next, Optional.of(due)));
+                .map(due -> new KeyScan(lane, Purpose.BACKLOG, Math.max(start, due.from()), next, Optional.of(due))));
         if (share != Sharing.KEYS) {
             // A partition that waits for its member would open its whole backlog.
             return backlog.filter(scan -> scan.from < scan.end

@@ -12,8 +12,11 @@ import java.util.List;
  *
  * @param isCoordinator whether that log has the members of the group
  * @param limit the most messages that it takes
+ * @param pollsAhead whether it gets later messages of its partition while it holds earlier ones. Programs of 0.4.0 may
+ *     rely on that, but after a lost answer it breaks the order
  */
-public record Worker(Group.Id group, String member, boolean isCoordinator, Sharing share, int limit) {
+public record Worker(
+        Group.Id group, String member, boolean isCoordinator, Sharing share, int limit, boolean pollsAhead) {
     long holder() {
         return Delivery.holderOf(member);
     }

@@ -33,7 +33,7 @@ class AddedLogsTest {
     /** The group of the test hashes among all logs, and must find the founded one. */
     private static final Topic.Id ID = new Topic.Id(0, Slots.idIn(0, 0, 3));
 
-    private final QueueFeature feature = new QueueFeature(Unpacker.NONE, false, 1);
+    private final QueueFeature feature = new QueueFeature(Unpacker.NONE, false, 1, Optional.empty());
     private final List<LiveRun<Topics>> logs = CalledGroup.of(feature, 3).partitions();
     private CalledGroup<Topics> queue = new CalledGroup<>(feature, logs.subList(0, 1), true);
 

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.batch.Batches;
-import io.windlass.features.queue.state.Delivery;
-import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads by HTTP stay small, whatever the stored batches expand to. */
 class BoundedReadsTest {
@@ -73,24 +73,22 @@ class BoundedReadsTest {
         assertEquals(List.of(0L, 1L, 5L), offsets(shop.poll("m1")));
     }
 
-    @Test
-    void aMessageBeyondTheMemoryIsNamedAndNeverSkipped() {
+    @ParameterizedTest
+    @ValueSource(strings = {"partitions", "messages", "keys"})
+    void aMessageBeyondTheMemoryIsNamedAndBecomesADeadLetter(String share) {
         shop.send("orders", "value", "small");
         shop.store("orders", Batches.gzipped(Batches.of(1, 3_000_000, 0), 1));
+        shop.send("orders", "value", "later");
+        Object[] how = {"share", share, "auto_ack", true};
 
-        assertEquals(List.of(0L), offsets(shop.poll("m1", "auto_ack", true)));
-        for (String refusal : List.of(shop.poll("m1"), shop.read("orders", 0, "offset", "1"))) {
-            assertTrue(refusal.contains("message-too-large"), refusal);
-            assertEquals(List.of(1L), offsets(refusal));
-        }
-        assertEquals("message-too-large {\"topic\":\"orders\",\"partition\":0,\"offset\":1}", shop.poll("m1"));
-        assertEquals(
-                0,
-                shop.state()
-                        .deliveries
-                        .all
-                        .get(new Delivery.Id(new Group.Id(0, "shipping").code(), 1, 0, 1))
-                        .attempts());
+        assertEquals(List.of(0L), offsets(shop.poll("m1", how)));
+        assertEquals("message-too-large {\"topic\":\"orders\",\"partition\":0,\"offset\":1}", shop.poll("m1", how));
+        assertEquals(List.of(2L), offsets(shop.poll("m1", how)));
+
+        String letters = shop.call("GET /v1/topics/{topic}/dead-letters", "topic", "orders");
+        assertEquals(List.of(1L), offsets(letters));
+        assertTrue(letters.contains("too large for HTTP") && letters.contains("\"size\":30000"), letters);
+        assertEquals("message-too-large {\"offset\":1}", shop.read("orders", 0, "offset", "1"));
     }
 
     @Test

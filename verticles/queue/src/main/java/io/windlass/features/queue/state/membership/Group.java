@@ -145,6 +145,11 @@ public record Group(
         return state.phase != Phase.STABLE || !state.leader.isEmpty() || state.topicChanges == topicChanges;
     }
 
+    /** Whether it had members before it had a roster. */
+    public boolean predatesFormat5() {
+        return roster.map(Roster::predatesFormat5).orElse(state.generation > 0);
+    }
+
     /** The number of members. */
     public int size() {
         return roster.map(Roster::size).orElse(members.size());

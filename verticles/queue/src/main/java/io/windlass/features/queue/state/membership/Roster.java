@@ -11,10 +11,19 @@ import java.util.TreeMap;
  * @param newest the last {@link RosterEntry} of the group
  * @param rebalanceNanos the time for each phase of the present rebalance
  * @param protocols the assignment strategies of the Kafka members
+ * @param predatesFormat5 see {@link Group#predatesFormat5}
  */
-public record Roster(Id128 newest, Counts counts, Sharing sharing, long rebalanceNanos, List<Support> protocols) {
-    public static final Roster EMPTY =
-            new Roster(RosterEntry.END, new Counts(0, 0, 0, 0, 0), Sharing.PARTITIONS, 0, List.of());
+public record Roster(
+        Id128 newest,
+        Counts counts,
+        Sharing sharing,
+        long rebalanceNanos,
+        List<Support> protocols,
+        boolean predatesFormat5) {
+    public static Roster empty(boolean predatesFormat5) {
+        return new Roster(
+                RosterEntry.END, new Counts(0, 0, 0, 0, 0), Sharing.PARTITIONS, 0, List.of(), predatesFormat5);
+    }
 
     /** The numbers of members by their protocol, and of the entries with a {@link RosterEntry.Status}. */
     public record Counts(int kafka, int http, int reserved, int joined, int unsynced) {}
@@ -48,7 +57,7 @@ public record Roster(Id128 newest, Counts counts, Sharing sharing, long rebalanc
                 counts.reserved,
                 counts.joined,
                 counts.unsynced);
-        return new Roster(newest, after, Sharing.of(member), rebalanceNanos, known);
+        return new Roster(newest, after, Sharing.of(member), rebalanceNanos, known, predatesFormat5);
     }
 
     Roster counting(RosterEntry.Status status, int step) {
@@ -58,14 +67,14 @@ public record Roster(Id128 newest, Counts counts, Sharing sharing, long rebalanc
                 counts.reserved + (status == RosterEntry.Status.RESERVED ? step : 0),
                 counts.joined + (status == RosterEntry.Status.JOINED ? step : 0),
                 counts.unsynced + (status == RosterEntry.Status.UNSYNCED ? step : 0));
-        return new Roster(newest, after, sharing, rebalanceNanos, protocols);
+        return new Roster(newest, after, sharing, rebalanceNanos, protocols, predatesFormat5);
     }
 
     Roster endingWith(Id128 entry) {
-        return new Roster(entry, counts, sharing, rebalanceNanos, protocols);
+        return new Roster(entry, counts, sharing, rebalanceNanos, protocols, predatesFormat5);
     }
 
     public Roster withRebalanceNanos(long nanos) {
-        return new Roster(newest, counts, sharing, nanos, protocols);
+        return new Roster(newest, counts, sharing, nanos, protocols, predatesFormat5);
     }
 }

@@ -25,7 +25,7 @@ public record RosterEntries(Records<Id128, RosterEntry> rows) {
     /** The entries of a group in joining order. */
     public List<RosterEntry> all(Group group) {
         List<RosterEntry> all = new ArrayList<>();
-        Id128 next = group.roster().orElse(Roster.EMPTY).newest();
+        Id128 next = group.roster().map(Roster::newest).orElse(RosterEntry.END);
         while (!next.equals(RosterEntry.END)) {
             RosterEntry entry = rows.get(next);
             all.add(entry);
