@@ -3,6 +3,7 @@ package io.windlass.metrics.api;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.windlass.kernel.field.PlainText;
 import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Numbers;
 import io.windlass.metrics.promql.syntax.Durations;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -83,6 +84,15 @@ final class Parameters {
         return values.keySet();
     }
 
+    /** Refuses any parameter but the {@code known} ones. */
+    void refuseOthers(List<String> known) {
+        for (String name : names()) {
+            if (!name.startsWith(HEADER) && !known.contains(name)) {
+                throw invalid(name, "this request takes only " + String.join(", ", known));
+            }
+        }
+    }
+
     List<String> all(String name) {
         return values.getOrDefault(name, List.of());
     }
@@ -138,12 +148,8 @@ final class Parameters {
 
     /** The plus of an exponent arrives as a space, unless the client has escaped it. */
     private static Optional<Long> seconds(String text) {
-        try {
-            double seconds = Double.parseDouble(text.replaceFirst("(?<=[0-9][eE]) ", "+"));
-            return Math.abs(seconds) < SECONDS_MAX ? Optional.of(Math.round(seconds * MILLIS)) : Optional.empty();
-        } catch (NumberFormatException other) {
-            return Optional.empty();
-        }
+        double seconds = Numbers.parse(text.strip().replaceFirst("(?<=[0-9][eE]) ", "+"));
+        return Math.abs(seconds) < SECONDS_MAX ? Optional.of(Math.round(seconds * MILLIS)) : Optional.empty();
     }
 
     private static QueryException invalid(String name, String why) {

@@ -141,6 +141,8 @@ public final class StoreApi {
     ApiAnswer delete(ApiRequest asked) throws IOException {
         Parameters parameters = asked.parameters();
         parameters.needed("match[]");
+        // A misspelt start or end would delete all samples of the series.
+        parameters.refuseOthers(List.of("match[]", "start", "end"));
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         SampleStore store = stores.of(asked.tenant());

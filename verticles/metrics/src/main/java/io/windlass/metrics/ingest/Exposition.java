@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 public final class Exposition {
     private static final Pattern ABOUT =
             Pattern.compile("(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+" + "(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
+    private static final Pattern NAN = Pattern.compile("(?i)[+-]?nan");
     private static final double MILLIS = 1_000;
 
     private final String text;
@@ -142,16 +143,11 @@ public final class Exposition {
     }
 
     private double number(String word) {
-        try {
-            return switch (word) {
-                case "+Inf", "Inf", "+inf", "inf" -> Double.POSITIVE_INFINITY;
-                case "-Inf", "-inf" -> Double.NEGATIVE_INFINITY;
-                case "Nan", "nan" -> Double.NaN;
-                default -> Double.parseDouble(word);
-            };
-        } catch (NumberFormatException other) {
+        double value = Numbers.parse(word);
+        if (Double.isNaN(value) && !NAN.matcher(word).matches()) {
             throw malformed();
         }
+        return value;
     }
 
     private long time(String word) {
@@ -235,7 +231,7 @@ public final class Exposition {
         int at = quote + 1;
         while (at < series.length() && series.charAt(at) != '"') {
             char letter = series.charAt(at++);
-            if (letter == '\\' && at < series.length()) {
+            if (letter == '\\' && at < series.length() && "n\\\"".indexOf(series.charAt(at)) >= 0) {
                 char escaped = series.charAt(at++);
                 into.append(escaped == 'n' ? '\n' : escaped);
             } else {

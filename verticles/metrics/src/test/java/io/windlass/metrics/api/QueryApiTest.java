@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QueryApiTest {
     private static final long NOW = 1_700_000_000_000L;
@@ -218,5 +220,21 @@ class QueryApiTest {
 
         assertThrows(QueryException.class, () -> instant(asked));
         assertEquals(0, memory.used());
+    }
+
+    @Test
+    void aDurationInDaysIsNoNumberOfSeconds() {
+        assertEquals(
+                7 * 86_400_000L, asked("step=7d").parameters().duration("step").orElseThrow());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start=7d", "ned=1000", "to=1000", "match=other"})
+    void aDeletionThatIsNotUnderstoodDeletesNothing(String mistake) throws IOException {
+        StoreApi store = new StoreApi(stores, new MetricMetadata(stores.room().memory()), null);
+
+        assertThrows(QueryException.class, () -> store.delete(asked("match[]=load&" + mistake)));
+
+        assertEquals(3, stores.of(0).cardinality().series());
     }
 }

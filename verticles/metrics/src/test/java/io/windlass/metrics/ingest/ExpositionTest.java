@@ -70,6 +70,8 @@ class ExpositionTest {
         for (String line : List.of(
                 "up",
                 "up x",
+                "up 5d",
+                "up 70F",
                 "up{",
                 "up{a=\"b\"",
                 "up{a=b} 1",
@@ -79,5 +81,19 @@ class ExpositionTest {
                 "<html>")) {
             assertThrows(WireException.class, () -> read(line, ""), line);
         }
+    }
+
+    @Test
+    void specialNumbersAreReadInAnyCase() {
+        read("a INF\na -infinity\na NAN\n", "");
+
+        assertEquals(
+                List.of("Infinity", "-Infinity", "NaN"),
+                read.stream().map(line -> line.split(" ", -1)[1]).toList());
+    }
+
+    @Test
+    void aBackslashThatEscapesNothingStays() {
+        assertEquals("C:\\data", Exposition.labels("a{path=\"C:\\data\"}").get("path"));
     }
 }

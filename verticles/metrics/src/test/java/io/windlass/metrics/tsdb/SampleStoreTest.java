@@ -176,6 +176,17 @@ class SampleStoreTest {
     }
 
     @Test
+    void aDeletionSparesEverySpellingOfABoundThatItExcludes() throws IOException {
+        add(series(1).with("le", "1.0"), now, 1);
+        add(series(1).with("le", "2.0"), now, 1);
+
+        store.delete(List.of(Matcher.of("le", Matcher.Kind.NOT_EQUAL, "1")), Long.MIN_VALUE, Long.MAX_VALUE);
+        store.delete(List.of(Matcher.of("le", Matcher.Kind.NOT_MATCHES, "1|5")), Long.MIN_VALUE, Long.MAX_VALUE);
+
+        assertEquals(1, read(now, now).size());
+    }
+
+    @Test
     void deletedSeriesMakeRoomForOthers() throws IOException {
         for (int i = 0; i < 40; i++) {
             add(series(i), now, 1);

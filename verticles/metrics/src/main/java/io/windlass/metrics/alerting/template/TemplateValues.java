@@ -66,11 +66,11 @@ final class TemplateValues {
         if (value instanceof Duration duration) {
             return duration.toNanos() / 1e9;
         }
-        try {
-            return Double.parseDouble(text(value).replace("Inf", "Infinity"));
-        } catch (NumberFormatException none) {
-            throw new TemplateException("\"" + text(value) + "\" is not a number");
+        String text = text(value).strip();
+        if (!Numbers.isNumber(text)) {
+            throw new TemplateException("\"" + text + "\" is not a number");
         }
+        return Numbers.parse(text);
     }
 
     static boolean isTrue(Object value) {

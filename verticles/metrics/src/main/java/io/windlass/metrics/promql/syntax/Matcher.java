@@ -83,9 +83,9 @@ public final class Matcher {
         return kind == Kind.EQUAL && bound == null;
     }
 
-    /** Returns a copy that tells the spellings of a number apart. */
+    /** Returns a matcher for deletions: it selects only the spelling that it names, but excludes both. */
     public Matcher asSpelled() {
-        return new Matcher(name, kind, value, pattern, false);
+        return kind == Kind.EQUAL || kind == Kind.MATCHES ? new Matcher(name, kind, value, pattern, false) : this;
     }
 
     public boolean matches(String candidate) {
