@@ -104,11 +104,6 @@ public final class RemoteWrite {
         if (outcome.refused() > 0) {
             return Optional.of(store.cardinality().refusal());
         }
-        if (outcome.outside() > 0) {
-            return Optional.of(outcome.outside()
-                    + " samples are older than the retention, or more than an hour ahead:"
-                    + " check the sender's clock");
-        }
-        return Optional.empty();
+        return outcome.untimely();
     }
 }

@@ -107,7 +107,7 @@ public final class Scrape {
         return target;
     }
 
-    /** Goes on with other options; the labels and the address are the same. Any thread. */
+    /** Goes on with other options; the labels are the same. Any thread. */
     void change(Target changed) {
         target = changed;
     }
@@ -158,10 +158,13 @@ public final class Scrape {
         }
         end(store, batch, startMillis);
         report(batch, startMillis, 1, tookMillis);
-        if (store.add(batch).refused() > refused) {
+        SampleBatch.Outcome outcome = store.add(batch);
+        if (outcome.refused() > refused) {
             return NO_ROOM + store.cardinality().refusal();
         }
-        return refused == 0 ? "" : refused + " series with more than 64 KiB of labels were left out";
+        return refused == 0
+                ? outcome.untimely().orElse("")
+                : refused + " series with more than 64 KiB of labels were left out";
     }
 
     /** Ends all series of a target that does not answer. */

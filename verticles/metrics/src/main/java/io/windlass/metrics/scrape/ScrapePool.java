@@ -12,10 +12,12 @@ import io.windlass.metrics.scrape.job.TargetSource;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -77,6 +79,7 @@ public final class ScrapePool {
         private Found found = Found.NOTHING;
         private long dueNanos = System.nanoTime();
         private boolean isReading;
+        private boolean isRead;
     }
 
     /** The result of relabeling all targets. */
@@ -152,17 +155,24 @@ public final class ScrapePool {
     }
 
     private synchronized Void take(Watch watch, Found found) {
+        boolean isFirst = !watch.isRead;
         watch.isReading = false;
+        watch.isRead = true;
         Found before = watch.found;
-        if (watches.containsValue(watch) && !found.equals(before)) {
+        if (watches.containsValue(watch) && (isFirst || !found.equals(before))) {
             watch.found = found;
-            if (!found.parts().equals(before.parts()) && !align()) {
+            boolean isAwaited = isFirst && knowsAllSources();
+            if ((isAwaited || !found.parts().equals(before.parts())) && !align()) {
                 // What has no room is not kept.
                 watch.found = before;
             }
             publish();
         }
         return null;
+    }
+
+    private boolean knowsAllSources() {
+        return watches.values().stream().allMatch(watch -> watch.isRead);
     }
 
     /** Returns false, and changes nothing, if the targets take too much memory or time. */
@@ -236,8 +246,11 @@ public final class ScrapePool {
         share = shared.share().get();
         Map<Identity, Target> wanted = new LinkedHashMap<>(all);
         wanted.keySet().removeIf(identity -> !share.has(identity.labels));
+        followMoves(wanted.keySet());
+        // A source that has not answered yet may have the targets of the one that it replaces.
+        boolean isComplete = knowsAllSources();
         for (Identity known : List.copyOf(scrapers.keySet())) {
-            if (!wanted.containsKey(known)) {
+            if (!wanted.containsKey(known) && (isComplete || all.containsKey(known))) {
                 scrapers.remove(known).stop(all.containsKey(known));
                 shared.places().release();
             }
@@ -254,6 +267,19 @@ public final class ScrapePool {
                 shortage = "targets wait for sockets: raise the node's limit of open files, or add nodes";
             }
         });
+    }
+
+    /** A target with a new address and the same labels keeps its scraper too, since its series are the same. */
+    private void followMoves(Set<Identity> wanted) {
+        Map<Labels, Identity> left = new HashMap<>();
+        scrapers.keySet().stream()
+                .filter(known -> !wanted.contains(known))
+                .forEach(known -> left.put(known.labels, known));
+        for (Identity identity : wanted) {
+            if (!scrapers.containsKey(identity) && left.containsKey(identity.labels)) {
+                scrapers.put(identity, scrapers.remove(left.remove(identity.labels)));
+            }
+        }
     }
 
     private Future<Scrape.Page> page(Target target, Arrival arrival) {

@@ -32,6 +32,8 @@ public final class Scraper {
     /** Takes the offsets of targets with similar labels apart. */
     private static final long SPREAD = 0x9E37_79B9L;
 
+    private static final String UNKNOWN = "unknown";
+
     private final Surroundings around;
     private final Fetch fetch;
     private final Scrape scrape;
@@ -40,7 +42,7 @@ public final class Scraper {
     private volatile boolean isStopped;
     private long timer = -1;
     private volatile long lastDue;
-    private volatile State state = new State("unknown", "", 0, 0);
+    private volatile State state = new State(UNKNOWN, "", 0, 0);
 
     /**
      * The parts that all scrapers share.
@@ -66,10 +68,14 @@ public final class Scraper {
     /**
      * The last scrape.
      *
-     * @param health {@code up}, {@code down} or {@code unknown}
+     * @param health {@code up} or {@code down}; {@code unknown} before the first, and if the node lacked memory
      * @param error empty if there was none
      */
-    public record State(String health, String error, long startMillis, long tookMillis) {}
+    public record State(String health, String error, long startMillis, long tookMillis) {
+        private boolean lacksRoom() {
+            return health.equals(UNKNOWN) ? !error.isEmpty() : error.startsWith(Scrape.NO_ROOM);
+        }
+    }
 
     Scraper(Surroundings around, Target target, Fetch fetch, BooleanSupplier isCutOff) {
         this.isCutOff = isCutOff;
@@ -91,7 +97,7 @@ public final class Scraper {
         long due = lastDue;
         return due > 0 && around.clock().getAsLong() - due > target().intervalMillis() + BEHIND_MILLIS
                 ? Optional.of("the node is behind with its scrapes: scrape less often, or add processors")
-                : Optional.of(state.error()).filter(error -> error.startsWith(Scrape.NO_ROOM));
+                : Optional.of(state).filter(State::lacksRoom).map(State::error);
     }
 
     /** Begins with the first scrape, soon. */
@@ -99,7 +105,7 @@ public final class Scraper {
         around.context().runOnContext(begin -> waitForNext());
     }
 
-    /** Goes on with other options or times; the labels and the address are the same. */
+    /** Goes on with another address, or other options or times; the labels are the same. */
     void change(Target changed) {
         boolean isRetimed = changed.intervalMillis() != target().intervalMillis();
         scrape.change(changed);
@@ -192,6 +198,11 @@ public final class Scraper {
     }
 
     private Void failed(Throwable why, long start, long took) throws IOException {
+        if (why instanceof NoRoomException full && !full.isOfDisk()) {
+            // The target has answered, so its alerts must neither fire nor resolve.
+            state = new State(UNKNOWN, why.getMessage(), start, took);
+            return null;
+        }
         state = new State("down", String.valueOf(why.getMessage()), start, took);
         scrape.failed(around.stores().of(target().tenant()), start, took);
         return null;

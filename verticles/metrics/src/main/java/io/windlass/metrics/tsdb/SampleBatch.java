@@ -50,6 +50,14 @@ public final class SampleBatch {
     public record Outcome(int stored, int repeated, int outside, int refused) {
         static final Outcome NONE = new Outcome(0, 0, 0, 0);
 
+        /** The reason why samples were refused for their times, if any were. */
+        public Optional<String> untimely() {
+            return outside == 0
+                    ? Optional.empty()
+                    : Optional.of(outside + " samples are older than the retention, or more than an hour ahead:"
+                            + " check the sender's clock");
+        }
+
         Outcome plus(Outcome other) {
             return new Outcome(
                     stored + other.stored, repeated + other.repeated, outside + other.outside, refused + other.refused);

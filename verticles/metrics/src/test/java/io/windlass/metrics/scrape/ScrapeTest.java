@@ -225,4 +225,10 @@ class ScrapeTest {
         assertEquals(List.of("1.0"), values("up"));
         assertEquals(100, values("cart").size());
     }
+
+    @Test
+    void samplesWithTimestampsInSecondsAreReported() throws IOException {
+        assertTrue(page(0, "a 1 " + NOW / 1_000 + "\nb 1\n").startsWith("1 samples are older than the retention"));
+        assertEquals(List.of("1.0", "1.0"), values("{__name__=~'a|b|up'}"));
+    }
 }

@@ -303,4 +303,41 @@ class ScrapesTest {
 
         Await.until(() -> scrapes.unscraped(0, Optional.empty()).toString(), why -> why.contains(Scrape.NO_ROOM));
     }
+
+    @Test
+    void aTargetWithANewAddressAndTheSameLabelsGoesOn() {
+        follow(0, "{targets: ['EXPORTER'], metrics_path: /never, scrape_interval: 1y}");
+        Scraper first = pool(0).active().get(0);
+
+        follow(0, "{targets: ['EXPORTER'], params: {token: [new]}, interval_seconds: 1}");
+
+        assertEquals(List.of(first), pool(0).active());
+        await(0, one -> one.state().health(), List.of("up"));
+    }
+
+    @Test
+    void targetsGoOnUntilTheirNewSourceHasAnswered() throws InterruptedException {
+        follow(0, "targets: [a, b]\n" + PROBING);
+        List<Scraper> before = pool(0).active();
+
+        follow(0, "http_sd_configs: [{url: 'http://EXPORTER/slow'}]\n" + PROBING.replace("__meta_", "__none_"));
+        HttpServerRequest request = slow.take();
+        assertEquals(before, pool(0).active());
+        request.response().end("[{\"targets\":[\"a\"]}]");
+
+        Await.until(() -> pool(0).active().equals(before.subList(0, 1)));
+    }
+
+    @Test
+    void aTargetIsNotDownBecauseTheNodeLacksMemoryForItsPage() throws IOException {
+        stores.room().arriving().acquire(stores.room().arriving().limit());
+        follow(0, "{targets: ['EXPORTER'], interval_seconds: 1}");
+
+        Scraper.State state =
+                Await.until(pool(0).active().get(0)::state, last -> last.error().contains("at once"));
+
+        assertEquals("unknown", state.health());
+        assertEquals(Set.of("shop"), scrapes.unscraped(0, Optional.empty()).keySet());
+        assertEquals(List.of(), stored("up"));
+    }
 }
