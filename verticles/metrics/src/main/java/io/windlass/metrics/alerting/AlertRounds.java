@@ -262,7 +262,7 @@ public final class AlertRounds {
             long at = due + Math.max(0, start - due) / interval * interval;
             try {
                 if (start - tickedAt <= Duty.PATIENCE_MILLIS) {
-                    run.evaluate(at);
+                    at = run.evaluate(at);
                 }
             } finally {
                 long end = System.currentTimeMillis();

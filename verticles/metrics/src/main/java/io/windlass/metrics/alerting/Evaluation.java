@@ -62,6 +62,7 @@ final class Evaluation {
     private Map<String, String> externalLabels = Map.of();
     private Optional<String> refusal = Optional.empty();
     private String fault = "";
+    private boolean isByStore;
 
     /** A result over stale samples may fire alerts, but neither confirms nor ends any. */
     private boolean isStale;
@@ -114,6 +115,11 @@ final class Evaluation {
         return isStale ? "the store lacks a minute of new samples" : refusal.orElse(fault);
     }
 
+    /** Why the result may differ from that of Prometheus; empty if it does not. */
+    String warning() {
+        return isByStore ? QueryResult.BY_STORE : "";
+    }
+
     private void confirm() {
         if (!isStale) {
             run.confirm(rule, now);
@@ -135,6 +141,7 @@ final class Evaluation {
         if (answer.type() != QueryResult.Type.VECTOR && answer.type() != QueryResult.Type.SCALAR) {
             throw QueryException.badData("rule result is not a vector or scalar");
         }
+        isByStore |= answer.warnings().contains(QueryResult.BY_STORE);
         return answer.series();
     }
 
@@ -175,12 +182,9 @@ final class Evaluation {
         Map<Labels, Series> named = new HashMap<>();
         Set<Labels> ambiguous = new HashSet<>();
         for (Series series : result) {
-            Map<String, String> labels = series.labels().asMap();
-            labels.put(Labels.METRIC, rule.record());
-            labels.putAll(group.labels());
-            labels.putAll(rule.labels());
-            if (named.put(Labels.of(labels), series) != null) {
-                ambiguous.add(Labels.of(labels));
+            Labels labels = group.recordedAs(rule, series.labels());
+            if (named.put(labels, series) != null) {
+                ambiguous.add(labels);
             }
         }
         named.keySet().removeAll(ambiguous);

@@ -4,8 +4,10 @@ import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.promql.QuerySource;
 import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +31,9 @@ final class GroupRun {
 
     private static final long OVERDUE_MILLIS_MIN = 30_000;
 
+    /** From this interval on, a group keeps its times across edits, restarts and failovers. */
+    private static final long RARE_MILLIS = 300_000;
+
     final TenantRules owner;
     final RuleGroup group;
     final RuleChains chains;
@@ -44,8 +49,9 @@ final class GroupRun {
      * The last evaluation of a rule.
      *
      * @param error empty if there was none
+     * @param warning see {@link Evaluation#warning}
      */
-    record Health(long atMillis, double seconds, String error) {}
+    record Health(long atMillis, double seconds, String error, String warning) {}
 
     GroupRun(TenantRules owner, RuleGroup group, long since) {
         this.since = since;
@@ -98,18 +104,25 @@ final class GroupRun {
         return last == null || last.error().isEmpty() ? "it waits for other rules or for samples" : last.error();
     }
 
-    /** Evaluates the rules in their order. */
-    void evaluate(long now) {
+    /**
+     * Evaluates the rules in their order.
+     *
+     * @return the time of the evaluation, from which the next interval counts
+     */
+    long evaluate(long due) {
+        long now = health.isEmpty() ? lastRecorded(due).orElse(due) : due;
         TenantRules.Ports ports = owner.ports;
         long timeout = Math.min(TIMEOUT_MILLIS_MAX, Math.max(TIMEOUT_MILLIS_MIN, group.intervalMillis()));
         for (Rule rule : group.rules()) {
             long start = System.nanoTime();
             BooleanSupplier isLate = () -> !isCurrent() || System.nanoTime() - start > timeout * 1_000_000;
             String error;
+            String warning = "";
             try {
-                error = new Evaluation(
-                                this, rule, now, () -> ports.samples().queries().ofRule(ports.tenant(), isLate))
-                        .run();
+                Evaluation evaluation = new Evaluation(
+                        this, rule, now, () -> ports.samples().queries().ofRule(ports.tenant(), isLate));
+                error = evaluation.run();
+                warning = evaluation.warning();
             } catch (QueryException trouble) {
                 error = trouble.getMessage();
             } catch (RuntimeException trouble) {
@@ -117,11 +130,36 @@ final class GroupRun {
                 error = "the node failed to evaluate the rule: its log says why";
             }
             if (!isCurrent()) {
-                return;
+                break;
             }
-            health.put(rule, new Health(now, (System.nanoTime() - start) / 1e9, error));
+            health.put(rule, new Health(now, (System.nanoTime() - start) / 1e9, error, warning));
             ports.meters().failedEvaluations.add(error.isEmpty() ? 0 : 1);
             ports.meters().evaluations.increment();
+        }
+        return now;
+    }
+
+    /**
+     * The time at which a rare group has recorded within its last interval. It repeats that evaluation, since a
+     * further sample would count twice in {@code sum_over_time}.
+     */
+    private Optional<Long> lastRecorded(long now) {
+        if (group.intervalMillis() < RARE_MILLIS) {
+            return Optional.empty();
+        }
+        Samples samples = owner.ports.samples();
+        int tenant = owner.ports.tenant();
+        long to = now - group.offsetMillis();
+        long from = to - group.intervalMillis() + 1;
+        try (SampleBudget budget = samples.queries().ofRule(tenant, () -> !isCurrent())) {
+            return budget.run(() -> group.rules().stream()
+                    .filter(Rule::recording)
+                    .map(rule -> group.recordedAs(rule, Labels.EMPTY))
+                    .flatMap(labels -> EvaluationGap.lastSamples(samples.of(tenant), labels, from, to, budget).stream())
+                    .map(last -> last.time(0) + group.offsetMillis())
+                    .max(Long::compare));
+        } catch (QueryException | UncheckedIOException unreadable) {
+            return Optional.empty();
         }
     }
 }

@@ -102,6 +102,8 @@ public final class RulesApi {
         shown.put("health", last == null ? "unknown" : failed ? "err" : "ok");
         if (failed) {
             shown.put("lastError", last.error());
+        } else if (last != null && !last.warning().isEmpty()) {
+            shown.put("lastError", last.warning());
         }
         shown.put("evaluationTime", last == null ? 0 : last.seconds());
         shown.put("lastEvaluation", last == null ? "0001-01-01T00:00:00Z" : Silence.time(last.atMillis()));

@@ -51,8 +51,6 @@ public final class QueryApi {
     private static final int METADATA_BYTES = 520;
 
     private static final String MATCH = "match[]";
-    private static final String BY_STORE = "the query reads too many samples for this node, so VictoriaMetrics has"
-            + " evaluated it: the result can differ from that of Prometheus";
 
     private final SampleStores stores;
     private final MetricMetadata metadata;
@@ -94,13 +92,13 @@ public final class QueryApi {
     }
 
     private ApiAnswer result(QueryResult found, long time, ApiRequest asked, SampleBudget budget) throws IOException {
-        List<String> warnings = new ArrayList<>(found.warnings());
+        QueryResult all = found;
         if (stores.find(asked.tenant())
                 .filter(store -> store.damagedBlocks() > 0)
                 .isPresent()) {
-            warnings.add("samples may be missing, because a file is damaged: the log of the node names it");
+            all = found.warning("samples may be missing, because a file is damaged: the log of the node names it");
         }
-        QueryResult all = new QueryResult(found.type(), found.series(), found.text(), warnings, found.infos());
+
         return ApiEnvelope.result(
                 all.limited(asked.parameters().limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
     }
@@ -130,7 +128,7 @@ public final class QueryApi {
                     throw trouble;
                 }
                 ApiAnswer answer = passed.answer(asked);
-                return lacksMemory && answer.status() == 200 ? answer.warning(BY_STORE) : answer;
+                return lacksMemory && answer.status() == 200 ? answer.warning(QueryResult.BY_STORE) : answer;
             }
         };
     }

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Answers queries over a store of samples. Safe for several threads if the store is. */
 public final class Engine {
@@ -69,8 +69,11 @@ public final class Engine {
      */
     public QueryResult instant(String query, long atMillis, SampleBudget budget) {
         if (source instanceof QuerySource outside) {
-            return overRawSamples(outside, budget, engine -> engine.instant(query, atMillis, budget))
-                    .orElseGet(() -> outside.instant(query, atMillis, budget));
+            return overRawSamples(
+                    outside,
+                    budget,
+                    engine -> engine.instant(query, atMillis, budget),
+                    () -> outside.instant(query, atMillis, budget));
         }
         Expression expression = parse(query, Scope.INSTANT, budget);
         Grid grid = new Grid(atMillis, 0, 1);
@@ -106,8 +109,10 @@ public final class Engine {
         }
         if (source instanceof QuerySource outside) {
             return overRawSamples(
-                            outside, budget, engine -> engine.range(query, fromMillis, toMillis, stepMillis, budget))
-                    .orElseGet(() -> outside.range(query, fromMillis, toMillis, stepMillis, budget));
+                    outside,
+                    budget,
+                    engine -> engine.range(query, fromMillis, toMillis, stepMillis, budget),
+                    () -> outside.range(query, fromMillis, toMillis, stepMillis, budget));
         }
         Scope scope = new Scope(stepMillis / 1000.0, (toMillis - fromMillis) / 1000.0);
         Expression expression = parse(query, scope, budget);
@@ -126,11 +131,14 @@ public final class Engine {
         return answer(QueryResult.Type.MATRIX, series, "", remarks);
     }
 
-    /** The result of this engine for a store with another dialect; empty if the store has to evaluate the query. */
-    private static Optional<QueryResult> overRawSamples(
-            QuerySource store, SampleBudget budget, Function<Engine, QueryResult> query) {
+    /** The result of this engine for a store with another dialect, unless the store has to evaluate the query. */
+    private static QueryResult overRawSamples(
+            QuerySource store,
+            SampleBudget budget,
+            Function<Engine, QueryResult> query,
+            Supplier<QueryResult> byStore) {
         if (!store.hasOwnDialect()) {
-            return Optional.empty();
+            return byStore.get();
         }
         AtomicBoolean isAsked = new AtomicBoolean();
         Engine engine = new Engine((matchers, from, to, memory, reader) -> {
@@ -143,10 +151,10 @@ public final class Engine {
                 // A Watchdog has no selector, and has to fail with the store.
                 store.instant("vector(1)", System.currentTimeMillis(), budget);
             }
-            return Optional.of(result);
+            return result;
         } catch (QueryException trouble) {
             if (trouble.isLeftToStore()) {
-                return Optional.empty();
+                return trouble.isTooLarge() ? byStore.get().warning(QueryResult.BY_STORE) : byStore.get();
             }
             throw trouble;
         }

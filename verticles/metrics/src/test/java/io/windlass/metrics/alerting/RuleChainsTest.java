@@ -81,4 +81,18 @@ class RuleChainsTest {
     void theStoreEvaluatesARuleThatIsTooLarge() {
         assertEquals(1, sum(new LaggingStore(true), Map.of(NEW, Series.of(NEW, 2_000, 30))));
     }
+
+    @Test
+    void aResultOfTheStoreSaysThatItCanDiffer() {
+        Engine engine = new Engine(new LaggingStore(true));
+
+        assertEquals(
+                1,
+                engine.instant("a", 2_000, new SampleBudget(1_000)).warnings().size());
+        assertEquals(
+                1,
+                engine.range("a", 0, 2_000, 1_000, new SampleBudget(1_000))
+                        .warnings()
+                        .size());
+    }
 }

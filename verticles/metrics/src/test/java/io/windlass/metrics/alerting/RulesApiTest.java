@@ -30,6 +30,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RulesApiTest {
     private final Vertx vertx = Vertx.vertx();
@@ -190,6 +192,17 @@ class RulesApiTest {
         JsonNode firing = answer.at("/firings/0");
         assertEquals(Silence.time(15 * 60_000), firing.path("fired_at").asText());
         assertEquals(Silence.time(20 * 60_000), firing.path("resolved_at").asText());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120, 1m", "86000, 1m", "86000, 23h"})
+    void aBacktestOfAMonthFindsTheOutageOfEachDayOnce(int seconds, String wait) {
+        String body = "{rule: {alert: A, expr: 'vector(time() %% 86400) < %d', for: %s}, from: 0, to: 2591999}";
+
+        JsonNode answer = Json.tree(
+                rules.backtest(request("", body.formatted(seconds, wait))).json());
+
+        assertEquals(30, answer.path("count").asInt());
     }
 
     private static String silence(String id, long endMillis) {

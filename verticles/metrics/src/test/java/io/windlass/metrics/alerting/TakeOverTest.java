@@ -7,6 +7,7 @@ import io.windlass.metrics.alertstore.Entry.Kind;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,5 +54,21 @@ class TakeOverTest {
                         watched.messages.stream().map(one -> one.id() + one.to()),
                         watched.events.stream().map(one -> one.id() + one.event()))
                 .toList();
+    }
+
+    @Test
+    void anHourlyRuleRecordsNoSecondSampleInItsHour() {
+        Watched watched = new Watched();
+        watched.rules("{name: g, interval: 1h, rules: [{record: cost, expr: vector(time())}]}");
+        long first = watched.now();
+        watched.begin();
+
+        watched.outage(1_800);
+        watched.begin();
+        assertEquals(first / 1e3, watched.last("__name__", "cost"));
+
+        watched.outage(1_800);
+        watched.begin();
+        assertEquals(first / 1e3 + 3_600, watched.last("__name__", "cost"));
     }
 }

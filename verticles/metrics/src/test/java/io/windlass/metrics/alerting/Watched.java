@@ -234,6 +234,11 @@ final class Watched {
         board = new AlertState(snapshot());
     }
 
+    /** Evaluates the new groups at once, as a node does. */
+    void begin() {
+        tenant.follow(board, now).forEach(run -> run.evaluate(now));
+    }
+
     void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now += 1_000;

@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting.rules;
 
 import io.windlass.metrics.config.Globals;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.List;
 import java.util.Map;
 
@@ -34,5 +35,14 @@ public record RuleGroup(
 
     public String key() {
         return file + "/" + name;
+    }
+
+    /** The labels under which {@code rule} records a series of its result. */
+    public Labels recordedAs(Rule rule, Labels ofResult) {
+        Map<String, String> all = ofResult.asMap();
+        all.put(Labels.METRIC, rule.record());
+        all.putAll(labels);
+        all.putAll(rule.labels());
+        return Labels.of(all);
     }
 }
