@@ -63,13 +63,16 @@ public final class ReceiversApi {
         return AlertResponse.ok(shown(query.name(), text)).with(section.warnings());
     }
 
-    /** A {@code webhook.url} that comes back as it was shown keeps its path. */
+    /** A {@code webhook.url} that comes back as it was shown keeps its path, and the secret that was not shown. */
     private static void keepUrl(JsonNode body, JsonNode stored) {
         JsonNode shown = Receivers.masked(stored).at("/webhook/url");
         if (body.path("webhook") instanceof ObjectNode webhook
                 && shown.equals(webhook.get("url"))
                 && !Urls.hasMask(shown.asText())) {
             webhook.set("url", stored.at("/webhook/url"));
+            if (stored.path("webhook").has("secret")) {
+                webhook.putIfAbsent("secret", stored.at("/webhook/secret"));
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -263,5 +264,20 @@ class RulesApiTest {
 
         parts.putRules(request("f", "# groups:\n#  - name: a\n"));
         assertEquals(Set.of(), stored());
+    }
+
+    @Test
+    void aReceiverThatIsPutBackAsShownKeepsItsSecretUnlessThatIsNull() {
+        ReceiversApi receivers = new ReceiversApi(rounds);
+        String secret = "whsec_" + "QUJD".repeat(8);
+        String shown = receivers
+                .put(request("r", "{webhook: {url: 'http://a/b', secret: " + secret + "}}"))
+                .json();
+
+        receivers.put(request("r", shown));
+        assertTrue(rounds.entries().load(0).of(Kind.RECEIVER).get("r").contains(secret));
+
+        receivers.put(request("r", "{webhook: {url: 'http://a/<secret>', secret: null}}"));
+        assertFalse(rounds.entries().load(0).of(Kind.RECEIVER).get("r").contains(secret));
     }
 }
