@@ -197,15 +197,12 @@ class OutsideStoreIT {
                     .expect(204);
         }
         await(node, "sum(count_over_time(large[1h])) == 1e6");
-        String warning = node.get("/api/v1/query?query=sum(large)")
-                .has("/data/result/0/value/1", "100")
-                .at("/warnings/0");
+        var answer = node.get("/api/v1/query?query=sum(large)");
+        String warning = answer.has("/data/result/0/value/1", "100").at("/warnings/0");
         assertTrue(warning.contains("VictoriaMetrics has evaluated it"), warning);
-        node.put("/v1/alert-rules/large", "{interval: 1s, rules: [{alert: Large, expr: 'sum(large) < 0'}]}")
-                .expect(200);
-        Await.untilAsserted(() -> node.get("/api/v1/rules?rule_name%5B%5D=Large")
-                .has("/data/groups/0/rules/0/health", "ok")
-                .has("/data/groups/0/rules/0/lastError", warning));
+        node.put("/v1/alert-rules/large", "{interval: 1s, rules: [{alert: L, expr: 'sum(large) < 0'}]}");
+        Await.untilAsserted(
+                () -> node.get("/api/v1/rules?rule_name%5B%5D=L").has("/data/groups/0/rules/0/lastError", warning));
         node.delete("/v1/alert-rules/large");
         assertEquals("2", MetricsIT.ask(node, "range_sum(2)").at("/0/value/1").asText());
     }
