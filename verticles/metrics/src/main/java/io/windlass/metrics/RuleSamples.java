@@ -30,7 +30,7 @@ record RuleSamples(SampleStores stores) {
             try {
                 SampleStore store = stores.of(tenant);
                 store.checkRoom();
-                SampleBatch batch = store.batch();
+                SampleBatch batch = store.batch().derived();
                 List<String> faults = new ArrayList<>();
                 samples.forEach((labels, sample) -> {
                     try {

@@ -4,6 +4,7 @@ import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.kernel.ports.ReplicaLink;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,8 +33,12 @@ public record ClusterPeers(
 
     /** Whether this node has a replica, and reaches too few of the others for a majority. */
     public boolean isInMinority() {
+        return isInMinority(api::isReachable);
+    }
+
+    boolean isInMinority(Predicate<String> isReachable) {
         List<String> peers = others.stream().filter(this::holds).toList();
-        return holds(node) && 2 * (1 + peers.stream().filter(api::isReachable).count()) <= 1 + peers.size();
+        return holds(node) && 2 * (1 + peers.stream().filter(isReachable).count()) <= 1 + peers.size();
     }
 
     /** Whether this node scrapes and evaluates rules. */

@@ -94,6 +94,12 @@ final class PeerSamples {
         missing = Optional.of(Math.min(fromMillis, missing.orElse(fromMillis)));
     }
 
+    /** Records that this node has deleted samples from {@code fromMillis} on, to fetch those of the peer. */
+    void retracted(long fromMillis) {
+        missing(Math.max(0, fromMillis - LATE_MILLIS));
+        isBehind = true;
+    }
+
     /**
      * Returns, once, the time from which other nodes may have samples of the peer that are missing
      * here.

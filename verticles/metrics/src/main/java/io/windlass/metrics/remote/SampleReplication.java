@@ -7,6 +7,7 @@ import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
+import io.windlass.metrics.tsdb.StoreCatchUp;
 import io.windlass.metrics.tsdb.StorePage;
 import io.windlass.metrics.tsdb.StorePage.Cursor;
 import io.windlass.metrics.tsdb.WriteRequest;
@@ -29,7 +30,7 @@ import java.util.function.LongSupplier;
  *   wanted   1 u8 | place | 1 u8 if the sender reads tombstones
  *   page     3 u8 | place | the next place | tenant u32 | {@link StorePage}
  *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
- *            is on an empty disk u8
+ *            is on an empty disk u8 | has had a majority since i64, which 0.4.0 leaves out
  *   place    from i64 | tenant u32 | series u32 | day i64 | time of day u32     series -1: there is no next
  *   samples  a message of remote_write, compressed
  * </pre>
@@ -64,6 +65,7 @@ public final class SampleReplication {
     private final long newest;
     private final Map<String, Long> fetched;
     private final Map<String, PeerSamples> arrivals = new ConcurrentHashMap<>();
+    private final Isolation isolation;
     private long number;
     private long savedAt;
     private boolean isFetching;
@@ -83,6 +85,7 @@ public final class SampleReplication {
         this.link = link;
         this.others = holding.nodes().others();
         this.holding = holding;
+        this.isolation = new Isolation(holding.nodes()::isLeading);
         this.stores = stores;
         this.clock = clock;
         this.start = clock.getAsLong();
@@ -126,9 +129,8 @@ public final class SampleReplication {
         if (batch.size() == 0) {
             return;
         }
-        if (isAlone) {
-            // The gap in the numbers shows the other nodes that they missed a message.
-            send(new byte[0]);
+        if (isAlone || (batch.hasDerived() && isolation.isInDoubt(clock.getAsLong()))) {
+            skip();
             return;
         }
         WriteRequest.write(batch, part -> {
@@ -138,6 +140,11 @@ public final class SampleReplication {
                     .raw(samples)
                     .toBytes());
         });
+    }
+
+    /** The gap in the numbers shows the other nodes that they missed a message. */
+    private synchronized void skip() {
+        number++;
     }
 
     private synchronized void send(byte[] samples) {
@@ -219,11 +226,15 @@ public final class SampleReplication {
             awayAt = now;
         }
         turnedAt = now;
+        if (!reachesMajority() && !holding.nodes().isLeading()) {
+            isolation.extend(now);
+        }
         send(new byte[0]);
         for (String node : others) {
             Sink state = new Sink(HEAD_BYTES).u8(STATE).u8(holding.hasAll() ? 1 : 0);
             state.u64(of(node, PeerSamples::completeStart));
             state.u8(holding.isHolder() && holding.isPartial() ? 1 : 0);
+            state.u64(Math.max(awayAt, isolation.endMillis()));
             link.send(node, List.of(state.toBytes()));
         }
         holding.turn(this, stores);
@@ -232,6 +243,10 @@ public final class SampleReplication {
             others.forEach(this::ask);
             save();
         }
+    }
+
+    private boolean reachesMajority() {
+        return !holding.nodes().isInMinority(link::isReachable);
     }
 
     private void save() throws IOException {
@@ -271,9 +286,35 @@ public final class SampleReplication {
             case ADDED -> added(node, in);
             case WANTED -> link.send(node, List.of(page(Place.read(in)).toBytes()));
             case PAGE -> found(node, in);
-            case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
+            case STATE -> reported(node, in);
             default -> {
                 // Ignore a message type of a newer version.
+            }
+        }
+    }
+
+    private void reported(String node, Source in) throws IOException {
+        tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
+        if (holding.nodes().holds(node) && reachesMajority()) {
+            isolation.reported(in.remaining() > 0 ? in.u64() : Long.MAX_VALUE, clock.getAsLong());
+            retract();
+        }
+    }
+
+    /** Replaces what this node has derived alone by the samples of the leader, before another node can fetch it. */
+    private void retract() throws IOException {
+        Optional<Long> from = isolation.takeRetraction(clock.getAsLong());
+        if (from.isEmpty()) {
+            return;
+        }
+        for (int tenant : stores.tenants()) {
+            StoreCatchUp store = stores.of(tenant).catchUp();
+            if (store.hasDerived()) {
+                try {
+                    store.retract(from.get());
+                } finally {
+                    holders().forEach(node -> tell(node, one -> one.retracted(from.get())));
+                }
             }
         }
     }
@@ -298,6 +339,7 @@ public final class SampleReplication {
     }
 
     private Sink page(Place wanted) throws IOException {
+        retract();
         Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE));
         List<Integer> left =
                 stores.tenants().stream().filter(one -> one >= wanted.tenant()).toList();

@@ -341,7 +341,7 @@ public final class Scrape {
             figures.put("scrape_sample_limit", target.options().limits().samples());
             figures.put("scrape_body_size_bytes", counts.bytes);
         }
-        batch.exempt();
+        batch.exempt().derived();
         figures.forEach((name, value) -> {
             batch.series(target.labels().with(Labels.METRIC, name));
             batch.add(time, Series.isStale(up) ? Series.STALE_MARKER : value.doubleValue());

@@ -23,6 +23,7 @@ public final class SampleBatch {
     private final boolean isOwn;
     private final BitSet late = new BitSet();
     private int exemptFrom;
+    private int derivedFrom = Integer.MAX_VALUE;
     private boolean hasRetired;
     private StoredSeries[] series = new StoredSeries[256];
     private long[] times = new long[256];
@@ -154,6 +155,20 @@ public final class SampleBatch {
     public SampleBatch exempt() {
         exemptFrom = Math.min(exemptFrom, size);
         return this;
+    }
+
+    /** Marks all further samples as this node's view of others: results of rules, and reports of scrapes. */
+    public SampleBatch derived() {
+        derivedFrom = isOwn ? derivedFrom : Math.min(derivedFrom, size);
+        return this;
+    }
+
+    public boolean hasDerived() {
+        return derivedFrom < Integer.MAX_VALUE;
+    }
+
+    boolean isDerived(int index) {
+        return index >= derivedFrom;
     }
 
     boolean isExempt(int index) {

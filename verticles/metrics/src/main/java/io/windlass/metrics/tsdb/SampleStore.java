@@ -187,6 +187,9 @@ public final class SampleStore implements SampleSource, Closeable {
                     refused++;
                 } else if (head.add(series.get(), time, value, isOwn)) {
                     batch.add(series.get(), time, value, isLate);
+                    if (batch.isDerived(i)) {
+                        catchUp.noteDerived(series.get());
+                    }
                 }
             }
         }
@@ -301,7 +304,10 @@ public final class SampleStore implements SampleSource, Closeable {
         try (SelectedSeries selected = catalog.select(spelled, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
             selected.forEach(one -> series.set(one.id));
         }
-        Erasure erasure = new Erasure(series, fromMillis, toMillis);
+        erase(new Erasure(series, fromMillis, toMillis));
+    }
+
+    void erase(Erasure erasure) throws IOException {
         synchronized (keeping) {
             try {
                 seal();

@@ -6,6 +6,7 @@ import io.windlass.metrics.tsdb.block.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.NavigableSet;
@@ -37,6 +38,9 @@ public final class StoreCatchUp {
     private final StoreHead head;
     private final SampleRoom room;
 
+    /** The ids of the series with {@link SampleBatch#derived} samples since the last retraction. Guards itself. */
+    private final BitSet derived = new BitSet();
+
     StoreCatchUp(
             Path directory,
             SampleStore store,
@@ -60,6 +64,29 @@ public final class StoreCatchUp {
         store.delete(asked.matchers(), asked.fromMillis(), asked.toMillis());
         save(tombstones(List.of(new Tombstone(
                 asked.atMillis(), asked.selector(), asked.fromMillis(), Math.min(newest, asked.toMillis())))));
+    }
+
+    void noteDerived(StoredSeries series) {
+        synchronized (derived) {
+            derived.set(series.id);
+        }
+    }
+
+    /** Whether there is anything to {@link #retract}. */
+    public boolean hasDerived() {
+        synchronized (derived) {
+            return !derived.isEmpty();
+        }
+    }
+
+    /** Deletes the derived series from a time on. It leaves no tombstone, so they can be fetched again. */
+    public synchronized void retract(long fromMillis) throws IOException {
+        BitSet series = new BitSet();
+        synchronized (derived) {
+            series.or(derived);
+            derived.clear();
+        }
+        store.erase(new BlockMerge.Erasure(series, fromMillis, Long.MAX_VALUE));
     }
 
     /** The time of the newest sample in memory of a tombstone's series; empty if the store has no such series. */

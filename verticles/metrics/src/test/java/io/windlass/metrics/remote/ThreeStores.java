@@ -41,6 +41,8 @@ abstract class ThreeStores {
     Random random = new Random(1);
     List<String> placed = List.of();
     Predicate<Sent> isLost = message -> false;
+    String cutOff = "";
+    Optional<String> leader = Optional.empty();
     double loss;
     long now = START;
 
@@ -56,8 +58,7 @@ abstract class ThreeStores {
             List<String> others =
                     NAMES.stream().filter(one -> !one.equals(name)).toList();
             holding = new SampleHolding(
-                    new ClusterPeers(name, others, ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, () -> placed),
-                    own);
+                    new ClusterPeers(name, others, ReplicaLink.NONE, PeerCalls.NONE, () -> leader, () -> placed), own);
             stores = new SampleStores(own, 100, () -> now);
             copies = new SampleReplication(new Wire(name), holding, stores, () -> now);
             copies.begin();
@@ -86,7 +87,7 @@ abstract class ThreeStores {
 
         @Override
         public boolean isReachable(String node) {
-            return nodes.containsKey(node);
+            return nodes.containsKey(node) && !cutOff.equals(node) && !cutOff.equals(from);
         }
 
         @Override

@@ -1,0 +1,119 @@
+package io.windlass.metrics.remote;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleStore;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IsolationTest extends ThreeStores {
+    private static final Labels UP = Labels.of(Labels.METRIC, "up");
+    private static final Labels LOAD = Labels.of(Labels.METRIC, "load", "host", "near");
+
+    private final StringBuilder expected = new StringBuilder();
+
+    private void derive(String node, Labels labels, long time, double value) throws IOException {
+        SampleStore store = nodes.get(node).stores.of(0);
+        SampleBatch batch = store.batch().derived();
+        batch.series(labels);
+        batch.add(time, value);
+        store.add(batch);
+    }
+
+    /** Lets the node whose samples are to stand scrape once a second. */
+    private void scrape(String node, int seconds) throws IOException {
+        for (int i = 0; i < seconds; i++) {
+            derive(node, UP, now, 1);
+            expected.append(now).append("=1.0 ");
+            pass(1);
+        }
+    }
+
+    private void assertAllHave(Labels... series) throws IOException {
+        for (String name : NAMES) {
+            assertEquals(expected.toString(), samples(name, 0).get(UP), name);
+            assertEquals(Set.of(series), samples(name, 0).keySet(), name);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, a, 0", "a, a, 300", "b, a, 0", "b, c, 300"})
+    void theLeaderOverrulesWhatACutOffNodeHasDerivedButNotWhatItWasSent(String first, String alone, int offset)
+            throws IOException {
+        startAll();
+        scrape(first, 60);
+        cutOff = alone;
+        add(alone, 0, "near", now);
+        for (int second = 0; second < 43; second++) {
+            // The node acts on for a moment after its return.
+            cutOff = second < 40 ? alone : "";
+            derive(alone, UP, now + offset, 0);
+            derive(alone, Labels.of(Labels.METRIC, "ALERTS"), now, 1);
+            scrape("b", 1);
+        }
+        scrape("b", 20);
+
+        assertAllHave(UP, LOAD);
+    }
+
+    @Test
+    void theSamplesOfTheLastRunningNodeStand() throws IOException {
+        startAll();
+        scrape("a", 20);
+        stop("b");
+        stop("c");
+        scrape("a", 60);
+        start("b");
+        start("c");
+        scrape("a", 20);
+
+        assertAllHave(UP);
+    }
+
+    @Test
+    void aCutOffNodeIsOverruledOnlyFromTheStartOfTheMajority() throws IOException {
+        startAll();
+        stop("c");
+        cutOff = "a";
+        scrape("a", 60);
+        start("c");
+        pass(1);
+        derive("a", UP, now, 0);
+        scrape("b", 30);
+        cutOff = "";
+        scrape("b", 20);
+
+        assertAllHave(UP);
+    }
+
+    @Test
+    void replicasAgreeAlthoughANodeActsOnLongAfterItsReturn() throws IOException {
+        startAll();
+        cutOff = "a";
+        pass(30);
+        cutOff = "";
+        scrape("a", 20);
+
+        assertEquals(samples("a", 0), samples("b", 0));
+    }
+
+    @Test
+    void aNodeThatLeadsAsSoonAsItReturnsRetractsOnlyItsPast() throws IOException {
+        startAll();
+        cutOff = "a";
+        scrape("b", 30);
+        derive("a", UP, now, 0);
+        cutOff = "";
+        leader = Optional.of("a");
+        pass(1);
+        scrape("a", 5);
+
+        assertAllHave(UP);
+    }
+}
