@@ -84,7 +84,7 @@ public final class QueueFeature
     /**
      * Creates the feature for a queue that began with {@code founded} logs, and may gain more.
      *
-     * @param pollsAhead whether members may poll before they acknowledge; if empty, those of groups from before format 5 may
+     * @param pollsAhead whether members may poll before they acknowledge; empty if the age of their group decides
      */
     public QueueFeature(Unpacker unpacker, boolean spreads, int founded, Optional<Boolean> pollsAhead) {
         this.unpacker = unpacker;
