@@ -9,9 +9,11 @@ import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +23,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the rows that an account has already, by the bank's ids. A transaction id cannot do that: it is scoped to a
- * payer whose name the bank may reword, and released versions derive it from the texts. Used for one import.
+ * Finds the rows that an account has already, by the bank's ids or else by their likeness. A transaction id cannot do
+ * that: it is scoped to a payer whose name the bank may reword, and released versions derive it from the texts. Used
+ * for one import.
  */
 final class BankIds {
     /** A bank may move the date of an entry by some days. An id that comes again later names another payment. */
     private static final int DAYS_MAX = 14;
+
+    /** A journal of ten lines must not read the whole history of a busy account. */
+    private static final int EVENTS_MAX = 100_000;
 
     private final NodeApi node;
     private final BankOptions options;
@@ -34,6 +40,8 @@ final class BankIds {
 
     /** The imported transfers that no row has matched yet, by their content. */
     private final Map<String, Deque<ImportedTransfer>> earlier = new HashMap<>();
+
+    private final Set<String> readAccounts = new HashSet<>();
 
     BankIds(NodeApi node, BankOptions options, PrintStream err) {
         this.node = node;
@@ -45,11 +53,8 @@ final class BankIds {
     Set<ImportedTransfer> present(List<ImportedTransfer> sorted, Book.Kind kind) throws IOException {
         List<ImportedTransfer> rows =
                 sorted.stream().filter(row -> !row.bankId().isEmpty()).toList();
-        for (String account : rows.stream()
-                .flatMap(row -> Stream.of(options.account, options.account + ":" + row.currency()))
-                .distinct()
-                .toList()) {
-            read(account, rows.get(0).date().minusDays(DAYS_MAX));
+        for (String account : accountsToRead(sorted)) {
+            read(account, sorted.get(0).date().minusDays(DAYS_MAX), !rows.isEmpty());
         }
         Set<ImportedTransfer> present = Collections.newSetFromMap(new IdentityHashMap<>());
         for (ImportedTransfer row : rows) {
@@ -58,6 +63,7 @@ final class BankIds {
                 present.add(row);
             }
         }
+        List<ImportedTransfer> unknown = takeRowsWithoutIds(sorted, present);
         if (options.sameId.equals(Optional.of(BankOptions.SameId.NEW))) {
             return present;
         }
@@ -72,7 +78,58 @@ final class BankIds {
                 present.add(row);
             }
         }
+        rows.stream().filter(row -> !present.contains(row)).forEach(unknown::add);
+        present.addAll(edited(unknown));
         return present;
+    }
+
+    /** The account of a bank's file, or all those of a journal. */
+    private List<String> accountsToRead(List<ImportedTransfer> rows) {
+        return rows.stream()
+                .flatMap(row -> (!row.bankId().isEmpty() || accounts(row).contains(name(options.account, row))
+                                ? Stream.of(options.account)
+                                : Stream.of(row.from(), row.to()))
+                        .flatMap(account -> Stream.of(account, account + ":" + row.currency())))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the rows that are left. If only some equal rows were booked, their transaction ids tell which. */
+    private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present) {
+        List<ImportedTransfer> left = new ArrayList<>();
+        for (ImportedTransfer row : rows) {
+            if (row.bankId().isEmpty() && !take(content(row))) {
+                left.add(row);
+            }
+        }
+        Set<String> incomplete = left.stream().map(BankIds::content).collect(Collectors.toSet());
+        rows.stream()
+                .filter(row -> row.bankId().isEmpty() && !incomplete.contains(content(row)))
+                .forEach(present::add);
+        return left;
+    }
+
+    /** The rows that resemble a booked transfer which the file lacks. */
+    private List<ImportedTransfer> edited(List<ImportedTransfer> rows) throws UnclearFileException {
+        Set<LocalDate> dates = rows.stream().map(ImportedTransfer::date).collect(Collectors.toSet());
+        SimilarTransfers similar = new SimilarTransfers(options.account);
+        earlier.values().stream()
+                .flatMap(Deque::stream)
+                .filter(old -> dates.contains(old.date()))
+                .forEach(similar::add);
+        List<ImportedTransfer> edited = new ArrayList<>();
+        // The last of equal rows are skipped, so that a later import gives the others the same transaction ids.
+        for (int i = rows.size() - 1; i >= 0; i--) {
+            ImportedTransfer row = rows.get(i);
+            Optional<ImportedTransfer> old = similar.take(row);
+            if (old.isPresent()) {
+                String trouble = "it resembles \"" + old.get().summary() + "\" of an earlier import";
+                requireOption(row, trouble);
+                err.println(Book.skip(row.line(), trouble));
+                edited.add(row);
+            }
+        }
+        return edited;
     }
 
     private boolean take(String content) {
@@ -86,7 +143,7 @@ final class BankIds {
         for (ImportedTransfer old : booked) {
             if (Math.abs(old.date().toEpochDay() - row.date().toEpochDay()) <= days) {
                 if (!isUnique || old.amount().compareTo(row.amount()) != 0) {
-                    requireOption(row, "was booked with " + old.amount() + " on " + old.date());
+                    requireOption(row, "the id " + row.bankId() + " was booked with " + old.amount() + " on " + old.date());
                 }
                 return true;
             }
@@ -100,7 +157,7 @@ final class BankIds {
             if ((other.line() < row.line() || present.contains(other))
                     && other.date().equals(row.date())
                     && other.amount().compareTo(row.amount()) == 0) {
-                requireOption(row, "is in line " + other.line() + " too");
+                requireOption(row, "the id " + row.bankId() + " is in line " + other.line() + " too");
                 return true;
             }
         }
@@ -111,7 +168,7 @@ final class BankIds {
         if (options.sameId.isEmpty()) {
             throw new UnclearFileException(
                     row.line(),
-                    "the id " + row.bankId() + " " + trouble
+                    trouble
                             + "; use --same-id known to skip such rows, or --same-id new to book them");
         }
     }
@@ -142,12 +199,17 @@ final class BankIds {
     }
 
     /** An account without the suffix of a second currency. */
-    private static String name(String account, ImportedTransfer one) {
+    static String name(String account, ImportedTransfer one) {
         return account.replace(":" + one.currency(), "");
     }
 
-    private void read(String account, LocalDate first) throws IOException {
-        if (node.get(ApiForms.accountPath(account) + "?consistency=strong").isEmpty()) {
+    private void read(String account, LocalDate first, boolean hasIds) throws IOException {
+        Optional<JsonObject> found = node.get(ApiForms.accountPath(account) + "?consistency=strong");
+        if (found.isEmpty()) {
+            return;
+        }
+        if (!hasIds && found.get().getLong("version") > EVENTS_MAX) {
+            err.println(account + " has over " + EVENTS_MAX + " events, so only unchanged rows are recognised there");
             return;
         }
         String path = "/v1/transfers?consistency=strong&limit=1000&account_id=" + ApiForms.encoded(account);
@@ -157,7 +219,9 @@ final class BankIds {
             for (JsonObject one : ApiForms.objects(page, "transfers")) {
                 JsonObject metadata = one.getJsonObject("metadata");
                 Optional<LocalDate> date = DateOrder.YMD.parse(metadata.getString("date", ""));
-                if (date.isPresent() && !date.get().isBefore(first)) {
+                boolean isRead = readAccounts.contains(one.getString("from_account"))
+                        || readAccounts.contains(one.getString("to_account"));
+                if (!isRead && date.isPresent() && !date.get().isBefore(first)) {
                     String reference = metadata.getString("reference", "");
                     ImportedTransfer old = new ImportedTransfer(
                             0,
@@ -175,5 +239,6 @@ final class BankIds {
             }
             cursor = page.getString("next_cursor");
         }
+        readAccounts.add(account);
     }
 }

@@ -76,7 +76,7 @@ public final class BankOptions {
     @Option(
             names = "--same-id",
             paramLabel = "KNOWN|NEW",
-            description = "whether a row with the bank's id of another one is the same payment")
+            description = "whether a row that resembles another one, or has its id, is the same payment")
     Optional<SameId> sameId = Optional.empty();
 
     @Option(

@@ -40,19 +40,7 @@ public record Book(Kind kind, List<ImportedTransfer> transfers, List<String> not
         }
         transfers.stream()
                 .limit(SHOWN_MAX)
-                .forEach(one -> out.println(BookImport.shortened(
-                        one.date()
-                                + " "
-                                + one.from()
-                                + " -> "
-                                + one.to()
-                                + " "
-                                + one.amount().toPlainString()
-                                + " "
-                                + one.currency()
-                                + " "
-                                + one.description(),
-                        200)));
+                .forEach(one -> out.println(one.summary()));
         sums.forEach((account, sum) -> out.println("sum of " + account + ": " + sum.toPlainString()));
         out.println(BookImport.transfers(transfers.size()) + " would be booked");
     }

@@ -34,7 +34,6 @@ public final class BookImport {
     /** The attempts at a transfer without an outcome; each waits up to ten seconds at the node. */
     private static final int ATTEMPTS_MAX = 6;
 
-    private static final int TROUBLES_MAX = 20;
     private static final int DESCRIPTION_CHARS_MAX = 200;
 
     private final NodeApi node;
@@ -244,7 +243,8 @@ public final class BookImport {
             booked += isOld ? 0 : 1;
         } else if (isOld && sent.refusals < IDS_MAX) {
             return Optional.of(new Sending(sent.booking, sent.occurrence, sent.refusals + 1, 1));
-        } else if (++refused <= TROUBLES_MAX) {
+        } else {
+            refused++;
             err.println("line " + sent.booking.line() + ": " + result.getString("detail", result.getString("code")));
         }
         return Optional.empty();

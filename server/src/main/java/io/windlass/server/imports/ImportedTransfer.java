@@ -44,6 +44,12 @@ public record ImportedTransfer(
                 currency);
     }
 
+    /** One line for people. */
+    String summary() {
+        return BookImport.shortened(
+                String.join(" ", date.toString(), from, "->", to, amount.toPlainString(), currency, description), 200);
+    }
+
     /** The bank's id, unless the reference has it already. */
     String separateId() {
         return bankId.equals(reference) ? "" : bankId;

@@ -67,6 +67,44 @@ class BankIdsIT {
     }
 
     @Test
+    void aRewordedRowWithoutAnIdNeedsAnOption() throws IOException {
+        run("f", HEADING + "2026-01-05,AMZN*1,-30,,").done();
+        String later = HEADING + "2026-01-05,Amazon,-30,,\n".repeat(2) + "2026-01-06,Inn,-30,,";
+
+        run("f", later).refused(1, "AMZN*1");
+        run("f", HEADING + "2026-01-05,Amazon,-30,,T7").refused(1, "AMZN*1");
+        run("f", later, "--same-id=known").done();
+        run("f", later, "--same-id=known").done();
+        assertPosted("f", "-90.00");
+        run("f", HEADING + "2026-01-06,Baker,-30,,", "--same-id=new").done();
+        run("f", HEADING + "2026-01-06,Baker,-30,,").done();
+        assertPosted("f", "-120.00");
+    }
+
+    @Test
+    void aCorrectedEntryOfAJournalIsNotBookedAgain() throws IOException {
+        String entry = "2026-01-02 Rnet of May\n    flat  500.00 EUR\n    giro\n";
+        run("g", entry).done();
+
+        run("g", entry.replace("Rnet", "Rent")).refused(1, "Rnet");
+        run("g", entry.replace("flat", "house")).refused(1, "Rnet");
+        run("g", entry.replace("giro", "card")).refused(1, "Rnet");
+        run("g", entry.replace("500", "550")).refused(1, "Rnet");
+        run("g", entry.replace(" of", "  of")).done();
+        run("g", entry + entry.replace("Rnet", "Deposit")).done();
+        assertPosted("giro", "-1000.00");
+    }
+
+    @Test
+    void everyRefusedRowIsPrinted() throws IOException {
+        server.client().put("/v1/accounts/h", "{\"currency\":\"EUR\"}").expect(201);
+
+        VerbRun run = run("h", HEADING + "2026-01-03,Inn,-20,,\n".repeat(30));
+
+        assertTrue(run.errors().contains("line 31: insufficient-funds"), run::errors);
+    }
+
+    @Test
     void rowNumbersAreNoIds() throws IOException {
         run("c", HEADING + "2026-01-03,Inn,-20,,1").done();
         run("c", HEADING + "2026-01-04,Inn,-20,,1").done();
