@@ -143,7 +143,8 @@ final class BankIds {
         for (ImportedTransfer old : booked) {
             if (Math.abs(old.date().toEpochDay() - row.date().toEpochDay()) <= days) {
                 if (!isUnique || old.amount().compareTo(row.amount()) != 0) {
-                    requireOption(row, "the id " + row.bankId() + " was booked with " + old.amount() + " on " + old.date());
+                    requireOption(
+                            row, "the id " + row.bankId() + " was booked with " + old.amount() + " on " + old.date());
                 }
                 return true;
             }
@@ -167,9 +168,7 @@ final class BankIds {
     private void requireOption(ImportedTransfer row, String trouble) throws UnclearFileException {
         if (options.sameId.isEmpty()) {
             throw new UnclearFileException(
-                    row.line(),
-                    trouble
-                            + "; use --same-id known to skip such rows, or --same-id new to book them");
+                    row.line(), trouble + "; use --same-id known to skip such rows, or --same-id new to book them");
         }
     }
 

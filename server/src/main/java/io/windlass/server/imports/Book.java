@@ -38,9 +38,7 @@ public record Book(Kind kind, List<ImportedTransfer> transfers, List<String> not
             sums.merge(one.from() + " " + one.currency(), one.amount().negate(), BigDecimal::add);
             sums.merge(one.to() + " " + one.currency(), one.amount(), BigDecimal::add);
         }
-        transfers.stream()
-                .limit(SHOWN_MAX)
-                .forEach(one -> out.println(one.summary()));
+        transfers.stream().limit(SHOWN_MAX).forEach(one -> out.println(one.summary()));
         sums.forEach((account, sum) -> out.println("sum of " + account + ": " + sum.toPlainString()));
         out.println(BookImport.transfers(transfers.size()) + " would be booked");
     }

@@ -30,14 +30,16 @@ final class SimilarTransfers {
 
     void add(ImportedTransfer old) {
         likenesses(old, List.of(Optional.empty(), Optional.of(id(old))))
-                .forEach(one -> booked.computeIfAbsent(one, any -> new ArrayDeque<>(1)).add(old));
+                .forEach(one ->
+                        booked.computeIfAbsent(one, any -> new ArrayDeque<>(1)).add(old));
     }
 
     /** Each booked transfer is returned for one row at most. */
     Optional<ImportedTransfer> take(ImportedTransfer row) {
         List<Optional<String>> ids =
                 id(row).isEmpty() ? List.of(Optional.empty()) : List.of(Optional.of(id(row)), Optional.of(""));
-        for (Likeness likeness : likenesses(row, ids).filter(booked::containsKey).toList()) {
+        for (Likeness likeness :
+                likenesses(row, ids).filter(booked::containsKey).toList()) {
             Deque<ImportedTransfer> similar = booked.get(likeness);
             while (!similar.isEmpty()) {
                 ImportedTransfer old = similar.remove();

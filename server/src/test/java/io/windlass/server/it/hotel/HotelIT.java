@@ -55,6 +55,10 @@ class HotelIT {
             assertEquals(ids.get(0), draft(http, "2030-03-01", "k-0").at("/reservation_id"));
             payments.forEach(body -> settled(http, "/v1/reservations", body, "PAID"));
             assertEquals(new BigDecimal("3000.00"), balance(http, "hotel:h1"));
+            http.post(
+                            "/v1/transfers/" + ids.get(0) + "-1/reverse",
+                            "{\"from_account\":\"ann\",\"transaction_id\":\"r\"}")
+                    .problem(400, "invalid-field", "not-executed", "never");
             // when it is killed among cancellations
             List<CompletableFuture<Got>> answers =
                     ids.stream().map(id -> http.startPost(cancel(id), "{}")).toList();

@@ -132,8 +132,7 @@ final class GroupDraft implements Plan<Wallets> {
     }
 
     private Step<Wallets, Boolean> isIdUsed(String payer, int partitions) {
-        return Plan.readAll(partitions, new RemotePayers.FindUse(Wallets.name(request.tenant(), payer), id.value()))
-                .map(uses -> uses.stream().anyMatch(sequence -> sequence != 0));
+        return new RemotePayers.FindUse(Wallets.name(request.tenant(), payer), id.value()).inAny(partitions);
     }
 
     /** The payers whose shares are nothing. The stored group lacks them, but its id counts for them too. */

@@ -72,5 +72,10 @@ final class RemotePayers {
         public Long read(Wallets state, Moment now) {
             return state.lookUp(payer, id);
         }
+
+        /** Whether any partition knows the id. */
+        Step<Wallets, Boolean> inAny(int partitions) {
+            return Plan.readAll(partitions, this).map(uses -> uses.stream().anyMatch(sequence -> sequence != 0));
+        }
     }
 }

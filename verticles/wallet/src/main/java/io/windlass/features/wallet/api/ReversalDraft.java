@@ -13,6 +13,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.orders.OwnedNames;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.answer.Answer;
@@ -37,6 +38,11 @@ import java.util.function.Function;
 
 /** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
 final class ReversalDraft {
+    private static final Malformed ORDERED = new Malformed(
+            FieldType.INVALID_FIELD,
+            ForcedReversal.FIELD.name(),
+            "this transfer belongs to a stay or a payment, which could refund it again:"
+                    + " cancel or refund that instead. force corrects only the accounts");
 
     private final Request request;
     private final int tenant;
@@ -73,7 +79,13 @@ final class ReversalDraft {
                 request.find(WalletFields.PAID),
                 request.find(WalletFields.CAPTURED));
         return ForcedReversal.checked(
-                request, new TransferSearch<>(wanted, new ReadPaid(), draft::ofTransfer, Optional.of(draft::ofParts)));
+                request,
+                partitions -> new TransferSearch<>(
+                                wanted,
+                                new ReadPaid(),
+                                paid -> draft.unlessOrdered(paid, partitions),
+                                Optional.of(draft::ofParts))
+                        .begin(partitions));
     }
 
     /**
@@ -96,6 +108,16 @@ final class ReversalDraft {
                     state.stripes().find(transfer.from().name()),
                     state.stripes().find(transfer.to().name())));
         }
+    }
+
+    /** Earlier versions reversed such transfers, so a retry still gets its first answer. */
+    private Step<Wallets, Answer> unlessOrdered(Optional<Paid> paid, int partitions) {
+        if (paid.isEmpty() || ForcedReversal.isWanted(request) || !OwnedNames.isOrdered(paid.get().transfer)) {
+            return ofTransfer(paid);
+        }
+        return new RemotePayers.FindUse(paid.get().transfer.to().name(), id.value())
+                .inAny(partitions)
+                .then(isRetry -> isRetry ? ofTransfer(paid) : Plan.refuse(ORDERED));
     }
 
     private Step<Wallets, Answer> ofTransfer(Optional<Paid> paid) {

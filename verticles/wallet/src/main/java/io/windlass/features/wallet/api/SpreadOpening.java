@@ -10,6 +10,7 @@ import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.Prefixes;
 import io.windlass.features.wallet.ledger.SpreadPrefix;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.OwnedNames;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
@@ -26,21 +27,17 @@ import io.windlass.kernel.table.AgeingLists;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Opens an account whose id has a colon and no affinity. */
 final class SpreadOpening {
-    /** Hotels and payments open accounts with these prefixes, and rely on their affinity. */
-    private static final Set<String> OWNED = Set.of("hotel:", "payments:");
-
     private SpreadOpening() {}
 
     static Read<Verb.Intent<Wallets>> of(Catalog catalog, OpenAccount opening) {
         int tenant = opening.tenant();
         String text = SpreadPrefix.textOf(opening.accountId());
-        if (OWNED.contains(text)) {
+        if (OwnedNames.PREFIXES.contains(text)) {
             return new Read.Bad<>(
                     Prefixes.refusal("the server opens accounts that begin with " + text + " with affinity"));
         }

@@ -1,0 +1,48 @@
+package io.windlass.features.wallet;
+
+import static io.windlass.features.wallet.PartitionedWallet.has;
+import static io.windlass.features.wallet.PartitionedWallet.in;
+
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reversals in the accounts of hotels and payments, which refund their own transfers. */
+class OrderedTransfersTest {
+    private final PartitionedWallet wallet = new PartitionedWallet(1).funded();
+
+    @ParameterizedTest
+    @CsvSource({
+        "hotel:h1, h1:3czk8la6eqpee-1",
+        "hotel:h1, h1:3czk8la6eqpee-c2",
+        "hotel:h1, h1:3czk8la6eqpee-f1",
+        "payments:owed:USD, payments:472-0-0"
+    })
+    void onlyForceReversesATransferOfAStayOrAPayment(String account, String id) {
+        wallet.open(account, "system", "affinity", true);
+        wallet.transfer(id, in(1), account, "3.00");
+        wallet.transfer(id, account, in(2), "1.00");
+
+        has(reverse(id, in(1)), "invalid-field force");
+        has(reverse(id, account), "invalid-field force");
+        has(reverse(id, in(1), "force", true), "SUCCEEDED");
+        has(reverse(id, in(1)), "idempotency-mismatch");
+        wallet.stands(in(1), "10.00", "0.00", "0.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hotel:h1, h1:minibar-1", "payments:fees:USD, correction", "shop:1, payments:472-0-0"})
+    void aClientReversesItsOwnTransfer(String account, String id) {
+        wallet.open(account, "system", "affinity", true);
+        wallet.transfer(id, in(1), account, "3.00");
+
+        has(reverse(id, in(1)), "SUCCEEDED");
+    }
+
+    private String reverse(String id, String payer, Object... more) {
+        return wallet.call(
+                "POST /v1/transfers/{transfer_id}/reverse",
+                Map.of("transfer_id", id, "from_account", payer, "transaction_id", "r"),
+                more);
+    }
+}
