@@ -214,8 +214,9 @@ class BillsTest {
         inn.simulate(payment, "refund_fails", "refund_id", ((Map<?, ?>) refunds.get(0)).get("refund_id"));
     }
 
-    private void waive(String payment) {
-        inn.ok("POST /v1/payments/{payment_id}/end-debt", payment, "resolution", "waived", "reason", "a mistake");
+    private Answer waive(String payment) {
+        return inn.client.call(
+                "POST /v1/payments/{payment_id}/end-debt", payment, "resolution", "waived", "reason", "a mistake");
     }
 
     @Test
@@ -239,5 +240,16 @@ class BillsTest {
 
         has(inn.show(), "'status':'PAID'", "'balance':'0.00'");
         assertEquals(10_000, inn.posted("payments:pending:hotel:h1"));
+    }
+
+    @Test
+    void noRefundOfAStayIsWaivedDuringADispute() {
+        String payment = book(1, 3, 1);
+        failMistakenRefund(payment);
+        inn.simulate(payment, "dispute_opens", "amount", "10.00");
+
+        has(waive(payment), "payment-disputed");
+        inn.simulate(payment, "dispute_won");
+        has(inn.show(), "'status':'PAID'");
     }
 }
