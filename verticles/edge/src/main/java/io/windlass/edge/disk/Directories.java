@@ -38,6 +38,8 @@ public final class Directories {
         try {
             if (((Integer) Files.getAttribute(directory, "unix:mode") & STICKY) == 0) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            } else {
+                LOG.warn("other users may be able to read the secrets in {}: use a directory below it", directory);
             }
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn("other users may be able to read {}: {}", directory, e.toString());
