@@ -109,6 +109,13 @@ groups:
           summary: "{{ $labels.instance }} has dropped an unreadable last write at its start"
           description: "It was interrupted or is damaged. On a single node, compare the last requests with their clients. A restart ends this alert."
 
+      - alert: WindlassAuditIncomplete
+        expr: windlass_audit_unrecorded_total > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "The audit trail lacks actions of {{ $labels.instance }}"
+          description: "Save the lines of its log that say: not in the audit trail. A restart ends this alert."
+
       - alert: WindlassWebhookBehind
         expr: max(windlass_webhook_lag_seconds) > 900
         labels: {severity: ticket}

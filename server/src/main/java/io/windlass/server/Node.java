@@ -115,7 +115,7 @@ final class Node {
         live.register(registry);
         OutboundWiring out =
                 new OutboundWiring(vertx, service, features, config.access().egress());
-        this.access = new NodeAccess(config, out, data::clusterId, registry);
+        this.access = new NodeAccess(config, out, disk, data::clusterId, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), registry);
         this.ports = ports();

@@ -46,6 +46,7 @@ class EveryFileIT {
             "journal",
             "remains of a journal",
             "leftover note",
+            "waiting action",
             "stored file",
             "loss mark",
             "placement",

@@ -31,6 +31,7 @@ public final class DataFiles {
                             new FileKind("placement", "placement/current", FileCheck::ofTrailer, Repair.NONE),
                             new FileKind("stored file", "archive/.+[.]stored", StoredView::check, Repair.REWRITE),
                             new FileKind("leftover note", "archive/leftovers/[^/]+", StoredView::check, Repair.DELETE),
+                            new FileKind("waiting action", "audit/[^/]+", FileCheck::ofTrailer, Repair.DELETE),
                             FileKind.unchecked("draft", "(metrics|trails)/.+[.](draft|new)"),
                             // A node reads only the names of these.
                             FileKind.unchecked(

@@ -5,11 +5,11 @@ import io.vertx.core.Future;
 import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.IdentityProvider;
-import io.windlass.edge.access.JwtSettings;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.NodeUserRoutes;
 import io.windlass.features.keys.KeysFeature;
 import io.windlass.kernel.feature.UserDataFeature;
+import io.windlass.kernel.ports.Disk;
 import io.windlass.server.config.AccessConfig;
 import io.windlass.server.config.NodeConfig;
 import java.io.IOException;
@@ -28,17 +28,20 @@ public final class NodeAccess {
 
     private final AccessConfig config;
     private final Optional<IdentityProvider> provider;
+    private final AuditOutbox audit;
     private final Callers callers;
 
     /** Creates the callers without loading anything. */
-    public NodeAccess(NodeConfig node, OutboundWiring out, Supplier<String> cluster, MeterRegistry registry) {
+    public NodeAccess(
+            NodeConfig node, OutboundWiring out, Disk disk, Supplier<String> cluster, MeterRegistry registry) {
         this.config = node.access();
         this.provider = config.jwt().map(jwt -> new IdentityProvider(out.vertx(), jwt, ProviderKeys.source(out, jwt)));
         KeysFeature keys = Features.find(out.features(), KeysFeature.class);
+        this.audit = new AuditOutbox(out.vertx(), out.service(), keys, disk, registry);
         this.callers = new Callers(
                 node.http().keys(),
                 node.http()::quota,
-                new StoredAccess(out.vertx(), out.service(), keys, cluster, registry),
+                new StoredAccess(out.service(), keys, cluster, audit),
                 provider,
                 config.isLegacy());
         var systems = out.features().stream()
@@ -52,7 +55,7 @@ public final class NodeAccess {
                                 .filter(UserDataFeature.class::isInstance)
                                 .flatMap(one -> ((UserDataFeature<?>) one).userRoutes().stream())
                                 .toList(),
-                        config.jwt().map(JwtSettings::tenant)));
+                        provider));
         callers.refused().register(registry);
     }
 
@@ -70,6 +73,10 @@ public final class NodeAccess {
                     + " files and private addresses. Set access.legacy=off to leave"
                     + " that to tenant 0");
         }
+        return audit.start().compose(done -> loadProvider());
+    }
+
+    private Future<?> loadProvider() {
         return provider.isEmpty()
                 ? Future.succeededFuture()
                 : provider.get()

@@ -248,6 +248,28 @@ class IdempotencyKeyIT {
     }
 
     @Test
+    void aRetryGetsItsFirstTokenForAsLongAsThatIsValid() {
+        Client client = tenant(10);
+        String first = post(client, "/v1/tokens?user=ann", "", "k").expect(201).at("/token");
+
+        assertTrue(post(client, "/v1/tokens?user=ann", "", "k")
+                .has("/token", first)
+                .isReplay());
+        assertMismatch(post(client, "/v1/tokens?user=ben", "", "k"));
+
+        client.post("/v1/users/ann/sign-out", "{}").expect(200);
+        Got next = post(client, "/v1/tokens?user=ann", "", "k").expect(201);
+        as(next.at("/token")).get("/v1/whoami").expect(200);
+        assertEquals("true", next.header("Idempotency-Ignored"));
+    }
+
+    @Test
+    void aRouteThatKeepsNoKeySaysSo() {
+        assertEquals("true", post(owner, "/v1/cluster/handover", "", "k").header("Idempotency-Ignored"));
+        assertEquals("", post(tenant(11), BUSINESSES, CAFE, "k").header("Idempotency-Ignored"));
+    }
+
+    @Test
     void simultaneousDuplicatesAreExecutedOnce() {
         Client client = tenant(7);
         List<CompletableFuture<Got>> all = Stream.generate(() -> CompletableFuture.supplyAsync(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.edge.disk.FileView;
 import io.windlass.server.PlacedNodes;
 import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Bodies;
@@ -45,6 +46,7 @@ class StaleNodeIT {
             nodes.start(2);
             Client owner = as(nodes.client(1), OWNER.text());
             Client app = as(owner, fill(owner));
+            Await.until(() -> owner.post("/v1/tokens?path=/v1/accounts", "").status() == 201);
             Await.until(
                     () -> owner.post("/v1/leaderboards", "{\"id\":\"chess\"}").status() < 300);
             Await.until(() -> owner.post("/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Smoke\"}}]")
@@ -66,6 +68,11 @@ class StaleNodeIT {
             events.await(STALE);
             assertRefusesOverHttp(owner, app);
             assertOnlyFeedsAlerts(owner, app);
+            owner.post("/v1/cluster/handover", "").expect(200);
+            // This write outlasts the first attempt to record the handover.
+            assertTrue(owner.post("/v1/users/ann/sign-out", "{}").status() >= 503);
+            owner.send("POST", "/v1/tokens?path=/v1/accounts", "application/json", "", "Idempotency-Key", "k")
+                    .expect(201);
             try (Redis redis = new Redis(redisPort)) {
                 assertTrue(redis.send("AUTH " + app.key()).startsWith("-LOADING"));
                 assertEquals("+OK", redis.send("AUTH " + owner.key()));
@@ -76,6 +83,7 @@ class StaleNodeIT {
             nodes.client(2);
             Await.untilAsserted(() -> app.get(ANN).expect(200));
             Await.untilAsserted(() -> owner.get("/health/ready").expect(200));
+            Await.until(() -> owner.get("/v1/audit/actions").body().contains("POST /v1/cluster/handover (at "));
         }
     }
 
@@ -123,6 +131,27 @@ class StaleNodeIT {
             nodes.start(all.get(2));
             nodes.client(all.get(2));
             Await.untilAsserted(() -> app.get(ANN).expect(200));
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void anActionThatWaitsForTheAuditTrailOutlastsARestart() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 2, KEYS, "systems=wallet")) {
+            nodes.client(2);
+            Client before = as(nodes.client(1), OWNER.text());
+            nodes.stop(2);
+            before.post("/v1/cluster/handover", "").expect(200);
+            FileView files = new FileView(nodes.data(1));
+            Await.until(() -> files.list("audit").size() == 1);
+
+            nodes.stop(1);
+            nodes.start(1);
+            nodes.start(2);
+
+            Client after = as(nodes.client(1), OWNER.text());
+            Await.until(() -> after.get("/v1/audit/actions").body().contains("POST /v1/cluster/handover (at "));
+            Await.until(() -> files.list("audit").isEmpty());
         }
     }
 

@@ -115,12 +115,12 @@ public final class Caller {
     }
 
     /**
-     * Adds an action to the audit trail if the caller has a key, then runs {@code then} on this
+     * Adds an action to the audit trail if the caller has credentials, then runs {@code then} on this
      * loop.
      */
     public void record(String action, int status, Runnable then) {
         boolean wasExecuted = status != 429 && status != 503;
-        if (wasExecuted && !principal.keyId().isEmpty()) {
+        if (wasExecuted && (principal.kind() == Principal.Kind.KEY || principal.kind() == Principal.Kind.TOKEN)) {
             trail.record(principal, action, status, then);
         } else {
             then.run();

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -122,8 +121,8 @@ public final class Callers {
         }
         String token = credentials.token().or(credentials::secret).orElse("");
         return provider.filter(any -> PageToken.keyId(token).isEmpty())
-                .flatMap(one -> one.verify(token)
-                        .filter(user -> user.expiresAtMillis() > System.currentTimeMillis())
+                .flatMap(one -> one.verify(token, this::nowMillis)
+                        .filter(jwt -> jwt.user().expiresAtMillis() > System.currentTimeMillis())
                         .map(any -> "the user has signed out: get a JWT with a later iat")
                         .or(() -> one.refusal(token)))
                 .orElse("the token expired, its key has ended, its user has signed out, or this cluster does not trust"
@@ -160,21 +159,27 @@ public final class Callers {
     public Optional<Caller> ofToken(String text) {
         Optional<String> keyId = PageToken.keyId(text);
         if (keyId.isEmpty()) {
-            return provider.flatMap(one -> one.verify(text))
-                    .flatMap(user -> ofUser(
-                            user, AllowedPaths.ANYWHERE, text, () -> JwtVerifier.issuedAtMillis(text), () -> true));
+            return provider.flatMap(one -> one.verify(text, this::nowMillis))
+                    .flatMap(jwt -> ofUser(jwt.user(), AllowedPaths.ANYWHERE, text, jwt.issuedAtMillis(), () -> true));
         }
         return keyId.flatMap(keys::find)
                 .flatMap(key -> verify(text, key.key).flatMap(token -> {
                     Principal principal = token.principal(key.key.principal());
                     return token.user().isEmpty()
                             ? caller(key, principal, token.reach(), text)
-                            : ofUser(principal, token.reach(), text, token::issuedAtMillis, () -> keys.has(key));
+                            : ofUser(principal, token.reach(), text, token.issuedAtMillis(), () -> keys.has(key));
                 }));
     }
 
+    /** The date of a new token of a user. The clock that has timed the last sign-out may be ahead of this one. */
+    private long nowMillis(Principal user) {
+        return Math.max(
+                System.currentTimeMillis(),
+                users.of(user.tenant(), user.user().orElseThrow()).validSinceMillis());
+    }
+
     private Optional<Caller> ofUser(
-            Principal user, AllowedPaths reach, String token, LongSupplier issuedAtMillis, BooleanSupplier hasKey) {
+            Principal user, AllowedPaths reach, String token, long issuedAtMillis, BooleanSupplier hasKey) {
         EndUsers.Person person = users.of(user.tenant(), user.user().orElseThrow());
         Caller.Lease lease = new Caller.Lease(
                 token, user.expiresAtMillis(), () -> hasKey.getAsBoolean() && person.isSignedIn(issuedAtMillis), log);
@@ -205,12 +210,7 @@ public final class Callers {
      */
     public void sign(PageToken wish, Consumer<String> onSigned, Consumer<Answer> onRefusal) {
         ApiKey key = keys.find(wish.keyId()).orElseThrow().key;
-        // The clock that has timed the last sign-out may be ahead of this one.
-        PageToken token = wish.user()
-                .map(name -> wish.issuedAt(Math.max(
-                        System.currentTimeMillis(),
-                        users.of(key.principal().tenant(), name).validSinceMillis())))
-                .orElse(wish);
+        PageToken token = wish.user().isEmpty() ? wish : wish.issuedAt(nowMillis(wish.principal(key.principal())));
         if (!keys.ring().secret().isEmpty()) {
             onSigned.accept(token.text(signer(keys.ring(), key)));
             return;

@@ -5,7 +5,6 @@ import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.UserTable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Applies the records of end users to their tokens and JWTs. Any thread. */
@@ -41,12 +40,12 @@ final class EndUsers {
         }
 
         /** A node that has not read its log yet may lack the sign-out. */
-        boolean isSignedIn(LongSupplier issuedAtMillis) {
+        boolean isSignedIn(long issuedAtMillis) {
             if (log.ring().isEmpty()) {
                 return false;
             }
             long since = validSinceMillis();
-            return since == 0 || issuedAtMillis.getAsLong() >= since;
+            return since == 0 || issuedAtMillis >= since;
         }
 
         @Override

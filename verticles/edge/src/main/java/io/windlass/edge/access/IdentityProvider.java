@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +33,18 @@ public final class IdentityProvider {
     private final JwtSettings settings;
     private final Supplier<Future<Buffer>> source;
     private final AtomicLong loadedAtNanos = new AtomicLong(System.nanoTime());
+    private final AtomicLong latestClaimedMillis = new AtomicLong();
     private volatile Optional<Keys> keys = Optional.empty();
 
-    private record Keys(String text, JwtVerifier verifier, Map<KeyHash, Principal> verified) {}
+    private record Keys(String text, JwtVerifier verifier, Map<KeyHash, VerifiedJwt> verified) {}
+
+    /**
+     * A JWT whose signature, issuer and audience are right. It may have expired.
+     *
+     * @param claimedMillis its {@code iat}
+     * @param issuedAtMillis the same, or the time at which this node first saw it if that is earlier
+     */
+    record VerifiedJwt(Principal user, long claimedMillis, long issuedAtMillis) {}
 
     /** Creates a provider that knows no key until {@link #start}; {@code source} reads its keys. */
     public IdentityProvider(Vertx vertx, JwtSettings settings, Supplier<Future<Buffer>> source) {
@@ -67,11 +77,25 @@ public final class IdentityProvider {
         return true;
     }
 
-    /**
-     * The end user of a JWT whose signature, issuer and audience are right. It may have expired.
-     */
-    Optional<Principal> verify(String token) {
-        Optional<Principal> user = keys.flatMap(known -> verify(known, token));
+    /** The tenant of its users. */
+    public int tenant() {
+        return settings.tenant();
+    }
+
+    /** The latest {@code iat} among the remembered JWTs of a user, if it lies in the future. */
+    public Optional<Long> issuedAheadMillis(String user) {
+        long now = System.currentTimeMillis();
+        return keys.filter(any -> latestClaimedMillis.get() > now).stream()
+                .flatMap(known -> known.verified.values().stream())
+                .filter(jwt ->
+                        jwt.claimedMillis > now && jwt.user.user().orElseThrow().equals(user))
+                .map(VerifiedJwt::claimedMillis)
+                .max(Long::compare);
+    }
+
+    /** Verifies a JWT. {@code nowMillis} gives the date of a token that its user gets now. */
+    Optional<VerifiedJwt> verify(String token, ToLongFunction<Principal> nowMillis) {
+        Optional<VerifiedJwt> user = keys.flatMap(known -> verify(known, token, nowMillis));
         long loadedAt = loadedAtNanos.get();
         long now = System.nanoTime();
         if (user.isEmpty() && now - loadedAt > RETRY_NANOS && loadedAtNanos.compareAndSet(loadedAt, now)) {
@@ -86,11 +110,21 @@ public final class IdentityProvider {
                 .orElse(Optional.of("the node has not loaded jwt.keys: see its log"));
     }
 
-    private Optional<Principal> verify(Keys known, String token) {
+    private Optional<VerifiedJwt> verify(Keys known, String token, ToLongFunction<Principal> nowMillis) {
         if (known.verified.size() > VERIFIED_MAX) {
             known.verified.clear();
         }
         return Optional.ofNullable(known.verified.computeIfAbsent(
-                KeyHash.of(token), any -> known.verifier.user(token).orElse(null)));
+                KeyHash.of(token),
+                any -> known.verifier
+                        .user(token)
+                        .map(user -> dated(token, user, nowMillis.applyAsLong(user)))
+                        .orElse(null)));
+    }
+
+    private VerifiedJwt dated(String token, Principal user, long nowMillis) {
+        long claimed = JwtVerifier.issuedAtMillis(token);
+        latestClaimedMillis.accumulateAndGet(claimed, Math::max);
+        return new VerifiedJwt(user, claimed, Math.min(claimed, nowMillis));
     }
 }

@@ -41,6 +41,11 @@ public interface KeyLog extends AuditTrail {
         return false;
     }
 
+    /** Whether the node has lately reached a leader of the log. */
+    default boolean isWritable() {
+        return true;
+    }
+
     /** The reason why {@link #ring} is empty. */
     default String outage() {
         return "";

@@ -37,6 +37,11 @@ public interface UserRoutes {
         return List.of();
     }
 
+    /** The latest {@code iat} of the user's JWTs that this node has seen, if it lies in the future. */
+    default Optional<Long> issuedAheadMillis(int tenant, String user) {
+        return Optional.empty();
+    }
+
     /** Gives the answer to a sign-out once the user can get credentials that are newer than it. */
     default <S> Plan.Step<S, Answer> afterSignOut(Principal caller, Answer answer) {
         return Plan.done(answer);

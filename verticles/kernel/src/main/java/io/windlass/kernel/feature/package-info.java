@@ -29,6 +29,7 @@
  *               LogReadingFeature     data that stays in the log
  *               RestoreAwareFeature   ids that a restore must not repeat
  *               CausalFeature         causes that a restore must keep
+ *               RevokingFeature       revocations that a restore must repeat
  *   partitions  SplittableFeature     rules for a split
  *               ChannelFeature        messages to other partitions (in kernel.channel)
  *               RunFeature            such messages in runs (in kernel.channel)

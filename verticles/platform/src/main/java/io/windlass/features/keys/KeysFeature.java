@@ -6,10 +6,10 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.RevokingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
@@ -26,7 +26,11 @@ import java.util.function.Supplier;
 
 /** API keys on the log, and the audit trail. */
 public final class KeysFeature
-        implements ScheduledFeature<Keys>, SplittableFeature<Keys>, SharingFeature<Keys>, DocumentedFeature<Keys> {
+        implements ScheduledFeature<Keys>,
+                SplittableFeature<Keys>,
+                SharingFeature<Keys>,
+                DocumentedFeature<Keys>,
+                RevokingFeature<Keys> {
     private final Supplier<Drawn> keys;
     private final GrantSystems systems;
 
@@ -115,12 +119,17 @@ public final class KeysFeature
         return KeysPlans.change(new KeysCommand.SetTokenSecret(keys.get().hash()));
     }
 
-    /** The plan that adds an action of {@code caller} to the audit trail. */
-    public Plan<Keys> recording(Principal caller, String action, int status) {
+    /** The plan that adds an action to the audit trail. */
+    public Plan<Keys> recording(int tenant, String keyId, String action, int status) {
         int length = Math.min(action.codePointCount(0, action.length()), KeysCommand.RecordAction.CHARS_MAX / 2);
         KeysCommand command = new KeysCommand.RecordAction(
-                caller.tenant(), caller.keyId(), action.substring(0, action.offsetByCodePoints(0, length)), status);
+                tenant, keyId, action.substring(0, action.offsetByCodePoints(0, length)), status);
         return KeysPlans.change(command);
+    }
+
+    @Override
+    public boolean isRevocation(Event<Keys> event) {
+        return event instanceof KeysEvent.KeyRemoved || event instanceof KeysEvent.KeyExpirySet;
     }
 
     @Override

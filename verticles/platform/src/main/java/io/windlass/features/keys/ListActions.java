@@ -36,7 +36,7 @@ record ListActions(long visible, Paging paging) implements Question<Keys> {
             @Property(value = "The time of the action.", name = "time", example = "2027-01-01T09:00:00Z")
             long timeAtNanos,
 
-            @Property(value = "The key that was used.", example = "5f1c0a9e3b7d2c46")
+            @Property(value = "The key that was used; jwt for the JWT of a user.", example = "5f1c0a9e3b7d2c46")
             String keyId,
 
             @Property(value = "The tenant of that key.", example = "0")

@@ -59,11 +59,24 @@ sealed interface UserCommand extends RecordCommand<Users> {
     record UserSignedOut(SignOut cause) implements RecordEvent<Users> {
         @Override
         public void evolve(Users state, Moment moment) {
-            User before = state.get(cause.user);
-            state.put(
-                    cause.user,
-                    Math.max(before.validSinceMillis(), moment.timeNanos() / Users.NANOS_PER_MILLI) + 1,
-                    before.rate());
+            state.signOut(cause.user, moment.timeNanos() / Users.NANOS_PER_MILLI);
+        }
+    }
+
+    /** Also ends the JWTs up to {@code issuedAtMillis}, which a provider with a fast clock has already issued. */
+    @Message(value = 0x0D0D, format = 5)
+    record SignOutAhead(Users.UserKey user, long issuedAtMillis) implements UserCommand, FreesSpace {
+        @Override
+        public Outcome<Users> decide(Users state, Moment moment) {
+            return Outcome.preferring(new UserSignedOutAhead(this), new UserSignedOut(new SignOut(user)));
+        }
+    }
+
+    @Message(value = 0x0D8D, format = 5)
+    record UserSignedOutAhead(SignOutAhead cause) implements RecordEvent<Users> {
+        @Override
+        public void evolve(Users state, Moment moment) {
+            state.signOut(cause.user, Math.max(cause.issuedAtMillis, moment.timeNanos() / Users.NANOS_PER_MILLI));
         }
     }
 

@@ -150,8 +150,18 @@ final class UserEndpoints {
         return partitions -> Plan.submit(HOME, command).then(() -> show(user));
     }
 
+    private static Plan<Users> endTokens(EndUser user, Request request) {
+        return change(
+                user,
+                request.routes()
+                        .issuedAheadMillis(user.tenant(), user.userId())
+                        .filter(any -> request.writes(5))
+                        .<UserCommand>map(millis -> new UserCommand.SignOutAhead(key(user), millis))
+                        .orElseGet(() -> new UserCommand.SignOut(key(user))));
+    }
+
     private static Plan<Users> signOut(EndUser user, Request request) {
-        return partitions -> change(user, new UserCommand.SignOut(key(user)))
+        return partitions -> endTokens(user, request)
                 .begin(partitions)
                 .then(answer -> request.routes().afterSignOut(request.principal(), answer));
     }
@@ -160,7 +170,7 @@ final class UserEndpoints {
     private static Plan<Users> erase(EndUser user, Request request) {
         boolean isByUser = request.principal().user().isPresent();
         return partitions -> (isByUser ? eraseWhileSignedIn(user, request) : Plan.<Users, Answer>done(Plan.OK))
-                .then(() -> change(user, new UserCommand.SignOut(key(user))).begin(partitions))
+                .then(() -> endTokens(user, request).begin(partitions))
                 .then(() -> eraseEverywhere(user, request))
                 .then(() ->
                         isByUser ? Plan.done(Plan.OK) : Plan.submit(HOME, new UserCommand.SetUserRate(key(user), 0)))

@@ -85,6 +85,12 @@ final class Users implements RecordFollower<User> {
         }
     }
 
+    /** Ends the tokens that were issued up to {@code millis}. */
+    void signOut(UserKey key, long millis) {
+        User before = get(key);
+        put(key, Math.max(before.validSinceMillis(), millis) + 1, before.rate());
+    }
+
     /** The oldest committed sign-outs beyond {@link #KEPT}. */
     List<User> surplus() {
         return mergeable.between(1, Long.MAX_VALUE, (int) Math.max(0, Math.min(MERGED_AT_ONCE, rows.count() - KEPT)));

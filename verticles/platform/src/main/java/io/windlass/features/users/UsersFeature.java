@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.feature.EvictingFeature;
+import io.windlass.kernel.feature.RevokingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
@@ -27,6 +28,7 @@ public final class UsersFeature
                 EvictingFeature<Users>,
                 SplittableFeature<Users>,
                 SharingFeature<Users>,
+                RevokingFeature<Users>,
                 UserDataFeature<Users> {
     @Override
     public String name() {
@@ -68,7 +70,10 @@ public final class UsersFeature
     @Override
     public List<MessageType<Event<Users>>> events() {
         return MessageTypes.of(
-                UserCommand.UserSignedOut.class, UserCommand.UserRateSet.class, UserCommand.SignOutMerged.class);
+                UserCommand.UserSignedOut.class,
+                UserCommand.UserRateSet.class,
+                UserCommand.SignOutMerged.class,
+                UserCommand.UserSignedOutAhead.class);
     }
 
     @Override
@@ -105,6 +110,11 @@ public final class UsersFeature
     @Override
     public SharedTable shared(Users committed) {
         return sharedNumber(committed) == 0 ? NOTHING_SHARED : committed.table();
+    }
+
+    @Override
+    public boolean isRevocation(Event<Users> event) {
+        return event instanceof UserCommand.UserSignedOut || event instanceof UserCommand.UserSignedOutAhead;
     }
 
     @Override

@@ -53,6 +53,18 @@ class UsersTest {
     }
 
     @Test
+    void aLaterSignOutDoesNotShortenOneThatReachesAhead() {
+        Users.UserKey ann = Users.UserKey.of(1, "ann");
+        long aheadMillis = 4_000_000_000_000L;
+
+        live.submit(new UserCommand.SignOutAhead(ann, aheadMillis));
+        live.submit(new UserCommand.SignOut(ann));
+        live.commitAll();
+
+        assertTrue(committed.get(ann).validSinceMillis() > aheadMillis);
+    }
+
+    @Test
     void aRateBeyondTheLimitIsRefusedUntilAnotherIsReset() {
         for (int i = 0; i < UserCommand.RATES_MAX; i++) {
             assertTrue(setsRate("u" + i, 5));

@@ -36,7 +36,8 @@ public final class ForeignPages {
     /** Allows every origin, and no cookies: {@link #admit} chooses the requests that it sees. */
     private final CorsHandler cors = CorsHandler.create()
             .allowedMethods(Set.of(HttpMethod.GET, HttpMethod.POST, HttpMethod.PUT, HttpMethod.DELETE))
-            .exposedHeaders(Set.of(Freshness.HEADER, "Idempotency-Replayed", "Retry-After", "Link", "ETag"))
+            .exposedHeaders(Set.of(
+                    Freshness.HEADER, "Idempotency-Replayed", KeyedRequest.IGNORED, "Retry-After", "Link", "ETag"))
             .maxAgeSeconds(PREFLIGHT_SECONDS);
 
     ForeignPages(Callers callers, List<String> origins) {

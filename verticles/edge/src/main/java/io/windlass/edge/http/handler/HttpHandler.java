@@ -1,5 +1,6 @@
 package io.windlass.edge.http.handler;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.request.KeyUse;
@@ -7,6 +8,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.idempotency.IdempotencyFeature;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Serves the requests to one path and method. Used on event loops. */
 public interface HttpHandler {
@@ -39,6 +41,14 @@ public interface HttpHandler {
     /** The keeper of the route's keys. Only metrics has writing routes outside a feature. */
     default IdempotencyFeature keyNotes() {
         return new IdempotencyFeature(owner().map(Feature::group).orElse("metrics"));
+    }
+
+    /**
+     * Present if the route stores nothing, and tells whether an earlier answer is still of use. Such a route is
+     * executed whenever its key gives no answer.
+     */
+    default Optional<Predicate<Buffer>> answerCheck() {
+        return Optional.empty();
     }
 
     /** Present if the route writes. It must then pass {@link HttpGate}, and read with a {@link BodyCollector}. */

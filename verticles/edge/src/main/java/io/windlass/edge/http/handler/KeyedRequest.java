@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,6 +63,10 @@ import java.util.stream.Stream;
  */
 public final class KeyedRequest extends HttpServerRequestWrapper {
     private static final CharSequence HEADER = HttpHeaders.createOptimized(KeyUse.HEADER);
+
+    /** The header of an answer to which the key has not applied. */
+    static final String IGNORED = "Idempotency-Ignored";
+
     private static final int CHUNKED_BYTES_MAX = 16 << 20;
     private static final int ANNOUNCED_BYTES_MAX = 1 << 29;
     private static final int NOTE_RETRIES = 10;
@@ -84,6 +89,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
     private final KeyUse use;
     private final IdempotencyFeature notes;
     private final Optional<RetriedFeature<?>> owner;
+    private final Optional<Predicate<Buffer>> answerCheck;
     private final String key;
     private final Service service;
     private final HeavyWork heavy;
@@ -98,6 +104,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         this.notes = handler.keyNotes();
         this.owner = handler.owner()
                 .flatMap(feature -> feature instanceof RetriedFeature<?> own ? Optional.of(own) : Optional.empty());
+        this.answerCheck = handler.answerCheck();
         this.key = key;
         this.service = service;
         this.heavy = heavy;
@@ -112,9 +119,11 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         }
         String key = RequestReader.unquoted(header);
         Optional<KeyUse> use = handler.keyUse(request.method());
-        return key.isEmpty() || use.isEmpty()
-                ? request
-                : new KeyedRequest(request, use.get(), handler, key, service, heavy);
+        if (key.isEmpty() || use.isEmpty()) {
+            request.response().putHeader(IGNORED, "true");
+            return request;
+        }
+        return new KeyedRequest(request, use.get(), handler, key, service, heavy);
     }
 
     @Override
@@ -226,8 +235,8 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                     String last =
                             JsonWriter.write(accepted.document()).toJsonObject().getString(KeyNote.MEMBER);
                     follow(claim, KeyNote.parse(last), isFirst);
-                } else if (answer.equals(FormatFeature.TOO_NEW)) {
-                    receiver.body(body);
+                } else if (answer.equals(FormatFeature.TOO_NEW) || answerCheck.isPresent()) {
+                    pass();
                 } else if (answer instanceof Malformed why && why.code().equals(Malformed.POSITION_EXPIRED)) {
                     passIf(use.id().isPresent(), EXPIRED);
                 } else if (Problem.statusOf(answer) == Unavailable.Reason.STORAGE_FULL.status()
@@ -266,7 +275,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                                     ? checks.isIdUsed(key, body)
                                     : RetryChecks.NO,
                             isUsed -> passIf(isUsed, mismatch(last)));
-                case WAIT -> receiver.refused(RUNNING);
+                case WAIT -> passIf(answerCheck.isPresent(), RUNNING);
                 case LOST -> receiver.refused(INTERRUPTED);
             }
         }
@@ -280,9 +289,17 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                     0);
         }
 
+        /** Executes the request without a note. The key then counts only if it supplies an id. */
+        private void pass() {
+            if (use.id().isEmpty()) {
+                held.putHeader(IGNORED, "true");
+            }
+            receiver.body(body);
+        }
+
         private void passIf(boolean isSafe, Problem otherwise) {
             if (isSafe) {
-                receiver.body(body);
+                pass();
             } else {
                 receiver.refused(otherwise);
             }
@@ -302,12 +319,16 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
             check(erased, isErased -> {
                 if (!caller.isValid()) {
                     receiver.refused(Gate.ENDED);
-                } else if (isErased || kept.isEmpty()) {
-                    receiver.refused(NOT_KEPT);
+                } else if (isErased || kept.filter(this::isOfUse).isEmpty()) {
+                    passIf(answerCheck.isPresent(), NOT_KEPT);
                 } else {
                     kept.get().replay(held);
                 }
             });
+        }
+
+        private boolean isOfUse(KeptAnswer answer) {
+            return answerCheck.stream().allMatch(check -> check.test(answer.body()));
         }
 
         private Future<?> end(KeyNote claim, KeptAnswer answer, boolean isFirst) {

@@ -35,7 +35,10 @@ record GuardedPages(NodeStatus status, Callers callers) {
     void addTo(RequestRouter router) {
         HttpGate gate = new HttpGate(callers);
         TokenPage tokens = new TokenPage(callers);
-        router.add("POST", "/v1/tokens", new GuardedHandler(gate, Optional.empty(), tokens::issue));
+        router.add(
+                "POST",
+                "/v1/tokens",
+                new KeyedPage(new GuardedHandler(gate, Optional.empty(), tokens::issue), Optional.of(tokens::isValid)));
         router.add("POST", "/v1/tokens/renew", new GuardedHandler(gate, Optional.empty(), tokens::renew));
         router.add("GET", "/v1/whoami", new GuardedHandler(gate, Optional.empty(), new WhoAmIPage(callers)::show));
         router.add(
@@ -66,7 +69,7 @@ record GuardedPages(NodeStatus status, Callers callers) {
     }
 
     private void operate(RequestRouter router, String verb, Function<HttpServerRequest, Future<Answer>> action) {
-        router.add("POST", "/v1/cluster/" + verb, new ClusterChange(forOperators(action)));
+        router.add("POST", "/v1/cluster/" + verb, new KeyedPage(forOperators(action), Optional.empty()));
     }
 
     private GuardedHandler forOperators(Function<HttpServerRequest, Future<Answer>> action) {

@@ -2,6 +2,7 @@ package io.windlass.edge.http.pages;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
@@ -9,6 +10,7 @@ import io.windlass.edge.access.PageToken;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Malformed;
@@ -32,6 +34,11 @@ record TokenPage(Callers callers) {
             Problem.of(ProblemKind.NOT_FOUND, "this node has no stream with the token previous: open the stream again");
 
     void issue(HttpServerRequest request, Caller caller) {
+        // A request with an Idempotency-Key has waited for the log.
+        if (!caller.isInForce()) {
+            Responder.send(request.response(), Gate.ENDED);
+            return;
+        }
         Read<PageToken> read = TokenRequest.read(request, caller.principal());
         if (read instanceof Read.Bad<PageToken> bad) {
             Responder.send(request.response(), Problem.of(bad.why()));
@@ -47,6 +54,11 @@ record TokenPage(Callers callers) {
                             Instant.ofEpochSecond(token.expiresAt()).toString());
                 })),
                 refusal -> Responder.send(request.response(), Problem.of(refusal)));
+    }
+
+    /** Whether the token in an answer of {@link #issue} still works. */
+    boolean isValid(Buffer answer) {
+        return callers.ofToken(answer.toJsonObject().getString("token", "")).isPresent();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.windlass.edge.node.outbound;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Caller;
+import io.windlass.edge.access.IdentityProvider;
 import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.EndpointCall;
@@ -22,20 +23,29 @@ import java.util.function.BiConsumer;
 /**
  * Serves the calls of plans to the routes of their own node. Used on event loops.
  *
- * @param jwtTenant the tenant whose users have JWTs, if any
+ * @param provider the issuer of users' JWTs, if any
  */
-public record NodeUserRoutes(Vertx vertx, NodeCalls node, List<String> all, Optional<Integer> jwtTenant)
+public record NodeUserRoutes(Vertx vertx, NodeCalls node, List<String> all, Optional<IdentityProvider> provider)
         implements UserRoutes {
     private static final long SECOND_MILLIS = 1_000;
 
     /** The {@code iat} of a JWT has whole seconds, so a client waits for the next second. A step of a plan does not. */
     @Override
     public <S> Plan.Step<S, Answer> afterSignOut(Principal caller, Answer answer) {
-        if (caller.kind() == Principal.Kind.NODE || !jwtTenant.equals(Optional.of(caller.tenant()))) {
+        if (caller.kind() == Principal.Kind.NODE || providerOf(caller.tenant()).isEmpty()) {
             return Plan.done(answer);
         }
         return Plan.call(next -> vertx.setTimer(
                 SECOND_MILLIS - System.currentTimeMillis() % SECOND_MILLIS, timer -> next.accept(Plan.done(answer))));
+    }
+
+    @Override
+    public Optional<Long> issuedAheadMillis(int tenant, String user) {
+        return providerOf(tenant).flatMap(one -> one.issuedAheadMillis(user));
+    }
+
+    private Optional<IdentityProvider> providerOf(int tenant) {
+        return provider.filter(one -> one.tenant() == tenant);
     }
 
     @Override

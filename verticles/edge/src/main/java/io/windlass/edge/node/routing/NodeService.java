@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.node.hosting.Staleness;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -134,9 +135,9 @@ public final class NodeService implements Service, RunService {
                 : groups.outage(feature).or(() -> Optional.of("it is starting"));
     }
 
-    /** Whether the shared tables of a feature may lack changes that other nodes have long had. */
-    public boolean isCutOff(Feature<?> feature) {
-        return knows(feature) && groups.of(feature).get(0).staleness().isCutOff();
+    /** The staleness of the shared tables of a feature that the node {@link #knows}. */
+    public Staleness staleness(Feature<?> feature) {
+        return groups.of(feature).get(0).staleness();
     }
 
     /** Whether this node takes requests to a partition. */

@@ -1,5 +1,6 @@
 package io.windlass.edge.http.pages;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
@@ -7,13 +8,15 @@ import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.KeyedRequest;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.KeyUse;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** A page that changes the whole cluster. The group money keeps its {@code Idempotency-Key}s. */
-record ClusterChange(GuardedHandler guarded) implements HttpHandler {
+/** A page of the node whose {@code Idempotency-Key}s the group money keeps. */
+record KeyedPage(GuardedHandler guarded, Optional<Predicate<Buffer>> answerCheck) implements HttpHandler {
     private static final int ROOM_BYTES = 4_096;
 
     @Override
@@ -23,7 +26,9 @@ record ClusterChange(GuardedHandler guarded) implements HttpHandler {
 
     @Override
     public Optional<KeyUse> keyUse(HttpMethod method) {
-        return Optional.of(KeyUse.plain(true));
+        // A page that stores nothing must not wait for a leader.
+        boolean isKept = answerCheck.isEmpty() || guarded.gate().callers().log().isWritable();
+        return isKept ? Optional.of(KeyUse.plain(true)) : Optional.empty();
     }
 
     @Override
@@ -32,7 +37,8 @@ record ClusterChange(GuardedHandler guarded) implements HttpHandler {
     }
 
     private void serve(HttpServerRequest request, Caller caller) {
-        if (request instanceof KeyedRequest keyed) {
+        // These pages refuse a token, which must not leave a note either.
+        if (request instanceof KeyedRequest keyed && caller.principal().kind() != Principal.Kind.TOKEN) {
             keyed.collect(
                     new MemoryPool("requests", ROOM_BYTES),
                     body -> guarded.page().accept(keyed, caller),
