@@ -110,7 +110,9 @@ public final class RestoreCommand extends Subcommand {
         }
         BackupManifest manifest = new BackupCheck(place, bar()).run();
         refuseIfAfter(until, Instant.parse(manifest.moment()));
-        return new RestoreRun(manifest, new FileView(place), Optional.empty(), isDrill, bar()).into(target, until);
+        var later = new RevocationSources(terminal().err()).add(from, new FileView(place), manifest);
+        return new RestoreRun(manifest, new FileView(place), Optional.empty(), isDrill, bar())
+                .into(target, until, later);
     }
 
     private JsonObject fromRepository(Repository repository, Optional<Instant> until, NewDirectory target)
@@ -124,7 +126,7 @@ public final class RestoreCommand extends Subcommand {
         }
         refuseIfAfter(until, end);
         return new RestoreRun(backup.manifest(), backup, shipped, isDrill, bar())
-                .into(target, until)
+                .into(target, until, new RevocationSources(terminal().err()).addFrom(repository, backup))
                 .put("id", backup.id());
     }
 

@@ -35,7 +35,7 @@ record RestoreRun(
     private static final int BLOCK_BYTES = 1 << 20;
 
     /** Fills and publishes {@code target}, and returns the summary. */
-    JsonObject into(NewDirectory target, Optional<Instant> until) throws IOException {
+    JsonObject into(NewDirectory target, Optional<Instant> until, RevocationSources later) throws IOException {
         Map<GroupKind, BackupManifest> tails = new EnumMap<>(GroupKind.class);
         shipped.ifPresent(log -> log.tails().forEach((group, tail) -> tails.put(group, tail.manifest())));
         RestoreCut ends = new RestoreCut(manifest, tails, bar);
@@ -63,6 +63,8 @@ record RestoreRun(
             target.append(GroupCounts.FILE, StandardCharsets.UTF_8.encode(GroupCounts.DRILL));
         }
         Instant moment = ends.moment(GroupKind.MONEY, until);
+        JsonObject revocations =
+                later.repeatIn(target, BackupManifest.of(RestoreCut.nanos(moment), sequences, List.of()));
         BackupManifest restored = BackupManifest.of(RestoreCut.nanos(moment), sequences, target.written())
                 .exactIf(true);
         // With the manifest, the first start begins a new cluster.
@@ -77,6 +79,7 @@ record RestoreRun(
                 .forEach(group -> summary.put(
                         group.groupName() + "_moment", ends.moment(group, until).toString()));
         return summary.put("backup_moment", manifest.moment())
+                .mergeIn(revocations)
                 .put("positions", restored.positions())
                 .put("dropped_events", dropped);
     }

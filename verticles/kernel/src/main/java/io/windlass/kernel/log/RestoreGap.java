@@ -24,6 +24,11 @@ public final class RestoreGap {
         return (nowNanos - ORIGIN_NANOS) / 1_000;
     }
 
+    /** The sequence with which a log goes on that is restored at this time. */
+    public static long sequence(long nowNanos) {
+        return Math.min(SEQUENCE_MAX, micros(nowNanos) / MICROS_PER_SEQUENCE);
+    }
+
     /** Appends a gap to a log that nobody writes, unless it is empty. Its next leader commits it. */
     public static void append(Disk disk, LogSettings log, long nowNanos) throws IOException {
         int[] lastTerm = {0};
@@ -40,7 +45,7 @@ public final class RestoreGap {
             return;
         }
         int term = lastTerm[0];
-        long sequence = Math.min(SEQUENCE_MAX, micros(timeNanos[0]) / MICROS_PER_SEQUENCE);
+        long sequence = sequence(timeNanos[0]);
         try (SegmentedLog appended = new SegmentedLog(disk, log, end)) {
             appended.append(
                     new LogFrameHeader(

@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition.events;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
@@ -11,8 +12,10 @@ import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.ports.StartPoint;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.ReplayStart;
 import io.windlass.kernel.table.Cut;
@@ -172,6 +175,28 @@ public final class LogReplay {
             listener.reached(newest, tables.digest());
         }
         return true;
+    }
+
+    /** Whether the log may go on with any event, which it may not within a split or a chain of frames. */
+    public boolean isAtRest() {
+        return written().equals(newest)
+                && !split().isDecided()
+                && codec.formats().stream()
+                        .noneMatch(formats -> formats.committed().chain().isOpen());
+    }
+
+    /** Decides a command and applies its events. Returns their frame, which may be empty. */
+    public <S> Consensus.Proposal decide(Feature<S> feature, Command<S> command, Moment moment) {
+        if (!(feature.decide(command, committed(feature), moment) instanceof Outcome.Logged<S> logged)) {
+            return new Consensus.Proposal(moment.sequence(), moment.timeNanos(), 0, new byte[0]);
+        }
+        // The log may be in the older format.
+        List<Event<S>> events = logged.fallback().isEmpty() ? logged.events() : logged.fallback();
+        Sink sink = new Sink(Long.BYTES);
+        events.forEach(event -> codec.write(event, sink));
+        var frame = new Consensus.Proposal(moment.sequence(), moment.timeNanos(), events.size(), sink.toBytes());
+        apply(new CommittedFrames.Block(List.of(frame), end), Long.MAX_VALUE, (last, digest) -> {});
+        return frame;
     }
 
     /** Freezes the rows. */
