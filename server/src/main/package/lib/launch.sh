@@ -64,7 +64,7 @@ launch() {
         set -- serve "$@"
     fi
     # These replay a partition, whose tables may need the heap of a node.
-    [[ $1 != restore && $* != backup*--verify* ]] || options+=("$(heap_option "$java")")
+    [[ $1 != restore && $1 != replay && $* != backup*--verify* ]] || options+=("$(heap_option "$java")")
     [[ $1 != replay ]] || options+=("@$root/conf/jvm-replay.options")
     [[ ! $1 =~ ^(status|check|keys|cluster|help|completion|-.*)$ ]] || options+=("@$root/conf/jvm-brief.options")
     exec "$java" "${options[@]}" -Dwindlass.home="$root" -cp "$root/${class_path//:/":$root/"}" \

@@ -6,6 +6,7 @@ import io.windlass.server.cli.Terminal;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PeerConfig;
+import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.StoredName;
 import io.windlass.server.process.Systemd;
 import io.windlass.server.settings.Setting;
@@ -104,6 +105,11 @@ final class HostSetup {
         stored.check(name(nodes.get(0)), true);
         for (int partition : GroupCounts.partitions(data())) {
             GroupKind kind = GroupKind.having(partition);
+            if (kind != GroupKind.MONEY && !Systems.of(reader.settings()).uses(kind)) {
+                throw new SettingsException("data.dir has the group " + kind.groupName()
+                        + ", which no node would copy while it is switched off: keep one of its systems in"
+                        + " the setting systems until all hosts have joined, or begin with an empty data.dir");
+            }
             String founded = Integer.toString(GroupCounts.founded(data(), kind));
             kind.partitions().ifPresent(setting -> reader.put(setting, founded));
         }

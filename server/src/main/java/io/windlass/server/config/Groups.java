@@ -101,7 +101,8 @@ public record Groups(
                 .toList();
     }
 
-    private boolean isOn(PartitionGroup group) {
+    /** Whether this node opens a group. */
+    public boolean isOn(PartitionGroup group) {
         return group.kind() == GroupKind.MONEY || systems.uses(group.kind());
     }
 

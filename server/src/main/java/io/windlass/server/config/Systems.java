@@ -70,7 +70,7 @@ public record Systems(Set<Name> on) {
         }
     }
 
-    static Systems of(Settings settings) {
+    public static Systems of(Settings settings) {
         List<String> words = settings.list(Setting.SYSTEMS);
         if (words.isEmpty() || words.equals(List.of("all"))) {
             return ALL;

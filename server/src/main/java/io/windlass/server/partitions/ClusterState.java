@@ -66,9 +66,10 @@ record ClusterState(
         return move.isSwitchedOff() ? "switched_off" : "waiting";
     }
 
-    /** The partitions that exist. */
+    /** The partitions that exist, without those that are switched off here. */
     List<Integer> numbers() {
         return config.groups().all().stream()
+                .filter(config.groups()::isOn)
                 .filter(group -> partitions.groups().stream().anyMatch(own -> own.kind() == group.kind())
                         || view.placement().of(group.first()).isPresent())
                 .flatMap(group -> group.numbers().stream())

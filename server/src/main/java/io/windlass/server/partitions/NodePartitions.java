@@ -105,7 +105,7 @@ public final class NodePartitions {
                     }
                     return there;
                 })
-                .compose(there -> Future.join(there.stream().map(this::found).toList()))
+                .compose(there -> placement.awaitGroups(there, this::found))
                 .transform(any -> {
                     isComplete = true;
                     return Future.succeededFuture();

@@ -13,14 +13,18 @@ import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.PartitionFiles;
+import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.HostedPartition;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
 public final class NodePlacement {
+    private static final long LOOK_MILLIS = 500;
 
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
@@ -72,6 +76,26 @@ public final class NodePlacement {
                         && view.placement().partitions().entrySet().stream()
                                 .allMatch(one -> view.replicas(one.getKey()).size()
                                         > one.getValue().target().size() / 2));
+    }
+
+    /**
+     * Starts groups, and completes when each has started, has failed, or is switched off on another node. Such a group
+     * may get a leader only once that node has restarted too, and the operator waits for this node first.
+     */
+    Future<?> awaitGroups(List<PartitionGroup> groups, Function<PartitionGroup, Future<Void>> starter) {
+        return Future.all(
+                groups.stream().map(group -> await(group, starter.apply(group))).toList());
+    }
+
+    private Future<Void> await(PartitionGroup group, Future<Void> started) {
+        Promise<Void> done = Promise.promise();
+        started.onComplete(any -> done.tryComplete());
+        long timer = maker.vertx().setPeriodic(LOOK_MILLIS, due -> {
+            if (view().isSwitchedOff(group.first())) {
+                done.tryComplete();
+            }
+        });
+        return done.future().onComplete(any -> maker.vertx().cancelTimer(timer));
     }
 
     Future<Void> start(Partitions partitions) {

@@ -85,6 +85,14 @@ class ClusterSetupTest {
     }
 
     @Test
+    void initRefusesDataThatNoOtherNodeWouldCopy() throws IOException {
+        Files.writeString(Files.createDirectories(directory.resolve("a/data")).resolve("groups"), "money=1\nqueue=1\n");
+
+        on("a", "init", "x", "y", "z", "--set=systems=wallet").refused(2, "group queue");
+        on("a", "init", "x", "y", "z", "--set=systems=queue").done();
+    }
+
+    @Test
     void mistakesAreRefusedAndTheirRemediesWork() throws IOException {
         on("a", "init", "x", "x", "y").refused(2, "twice");
         String token = init();

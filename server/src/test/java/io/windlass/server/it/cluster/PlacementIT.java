@@ -176,6 +176,29 @@ class PlacementIT {
         }
     }
 
+    @Test
+    void aGroupThatIsSwitchedOffHoldsUpNoRestartInTurn() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, "peers.replicas=3", "systems=wallet,queue")) {
+            Await.until(() -> nodes.client(1).put("/v1/topics/kept", "{}").status() < 300);
+            for (int node : List.of(1, 2, 3)) {
+                Await.until(() -> nodes.client(node).get("/v1/topics/kept").status() == 200);
+            }
+            restart(nodes, "systems=wallet");
+            Await.until(() -> nodes.cluster(1)
+                    .path("partitions")
+                    .findValuesAsText("group")
+                    .equals(List.of("money")));
+
+            for (int node : List.of(3, 2, 1)) {
+                nodes.stop(node);
+                nodes.start(node);
+                Await.until(() -> nodes.client(node).get("/health/ready").status() == 200);
+            }
+
+            Await.until(() -> nodes.client(1).get("/v1/topics/kept").status() == 200);
+        }
+    }
+
     private static void restart(PlacedNodes nodes, String setting) throws IOException {
         for (int node : List.of(3, 2, 1)) {
             nodes.stop(node);
