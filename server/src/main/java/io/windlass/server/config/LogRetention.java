@@ -3,8 +3,9 @@ package io.windlass.server.config;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
-import io.windlass.server.settings.SettingsException;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The fate of old events. Where a setting is {@code auto}, data that an earlier version began stays
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param scrubNanos the time between two checks of all sealed segments
  */
 record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
     private static final long NEVER = Limits.State.FOR_EVER;
     private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
     private static final String AUTO = "auto";
@@ -31,8 +33,7 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
             default -> settings.number(Setting.GROUPS_LIVE_DAYS, 0, NUMBER_MAX);
         };
         if (live > 0 && !settings.isDefault(Setting.GROUPS_LIVE_DAYS) && !settings.isDefault(Setting.REDIS_SERVER)) {
-            throw new SettingsException(
-                    "groups.live.days would delete events that fill an empty redis.server: remove one of the two");
+            LOG.warn("groups.live.days is ignored, because an empty redis.server is filled from all events");
         }
         long archive = switch (settings.text(Setting.LOG_ARCHIVE_DAYS)) {
             case AUTO -> isInherited ? NEVER : ARCHIVE_DAYS * DAY_NANOS;

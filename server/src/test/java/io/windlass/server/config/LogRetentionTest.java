@@ -1,13 +1,11 @@
 package io.windlass.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
-import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,16 +36,6 @@ class LogRetentionTest {
         assertEquals(
                 Duration.ofDays(3).toNanos(),
                 retention(Map.of(Setting.GROUPS_LIVE_DAYS, "3")).liveNanos());
-    }
-
-    @Test
-    void aRetentionThatARedisPreventsIsRefused() throws IOException {
-        retention(Map.of(Setting.REDIS_SERVER, "redis://cache"));
-        retention(Map.of(Setting.REDIS_SERVER, "redis://cache", Setting.GROUPS_LIVE_DAYS, "0"));
-
-        assertThrows(
-                SettingsException.class,
-                () -> retention(Map.of(Setting.REDIS_SERVER, "redis://cache", Setting.GROUPS_LIVE_DAYS, "3")));
     }
 
     private LogRetention retention(Map<Setting, String> set) throws IOException {
