@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("friends")
 @Tag("places")
 class PhoneAppIT {
-    private static final String CAFE = "/v1/businesses/cafe";
+    private static final String ADD = "POST /v1/businesses";
     private static final String PLACE = "{'name':'Cafe','latitude':1,'longitude':1}";
     private static final String RATED = "{'name':'Rated','latitude':1,'longitude':1,'metadata':{'rating':'%d'}}";
 
@@ -32,6 +32,8 @@ class PhoneAppIT {
     private Client ann;
     private Client ben;
     private Client cy;
+    private String cafe;
+    private String bar;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
@@ -130,39 +132,50 @@ class PhoneAppIT {
     }
 
     private void keepABusiness() {
-        send(ann, "PUT " + CAFE, PLACE, 403);
+        send(ann, ADD, PLACE, 403);
         send(ann, "PUT /v1/places/settings", "{'businesses_per_user':2}", 403);
         send(server, "PUT /v1/places/settings", "{'businesses_per_user':2}", 200);
-        send(node.token(node.owner(), "user=ann"), "PUT " + CAFE, PLACE, 403);
-        send(ann, "PUT " + CAFE, RATED.formatted(5), 403);
-        send(ann, "PUT " + CAFE, PLACE, 201);
-        send(server, "PUT " + CAFE, RATED.formatted(2), 200);
+        send(node.token(node.owner(), "user=ann"), ADD, PLACE, 403);
+        send(ann, ADD, RATED.formatted(5), 403);
+        send(ann, "PUT /v1/businesses/osm-1", PLACE, 403);
+        send(ann, ADD, PLACE.replace("{", "{'business_id':'osm-1',"), 403);
+        String id = send(ann, ADD, PLACE, 201).at("/business_id");
+        cafe = "/v1/businesses/" + id;
+        send(ann, ADD, PLACE, 200).has("/business_id", id);
+        send(server, ADD, PLACE, 201);
+        send(server, "PUT " + cafe, RATED.formatted(2), 200);
 
-        send(ann, "PUT " + CAFE, RATED.formatted(5), 403);
-        send(ann, "PUT " + CAFE, ann.get(CAFE).body(), 200);
-        send(ann, "PUT " + CAFE, RATED.formatted(5).replace("rating", "Review_Count"), 403);
-        send(ann, "PUT " + CAFE, RATED.formatted(5).replace("rating", "tables"), 200)
+        send(ann, "PUT " + cafe, RATED.formatted(5), 403);
+        send(ann, "PUT " + cafe, ann.get(cafe).body(), 200);
+        send(ann, "PUT " + cafe, RATED.formatted(5).replace("rating", "Review_Count"), 403);
+        send(ann, "PUT " + cafe, RATED.formatted(5).replace("rating", "tables"), 200)
                 .has("/metadata/tables", "5");
-        send(ann, "PUT " + CAFE, PLACE, 200).has("/name", "Cafe").has("/metadata/rating", "2");
-        send(ben, "PUT " + CAFE, PLACE, 403);
-        send(ben, "POST " + CAFE, PLACE, 403);
-        send(ben, "POST /v1/businesses", PLACE.replace("{", "{'business_id':'cafe',"), 403);
+        send(ann, "PUT " + cafe, PLACE, 200).has("/name", "Cafe").has("/metadata/rating", "2");
+        send(ben, "PUT " + cafe, PLACE, 403);
+        send(ben, "POST " + cafe, PLACE, 403);
+        send(ben, "POST /v1/businesses", PLACE.replace("{", "{'business_id':'" + id + "',"), 403);
         send(ben, "POST /v1/businesses/batch", "{'businesses':[" + PLACE + "]}", 403);
-        ben.delete(CAFE).expect(403);
-        ann.delete(CAFE + "?if_match=old").expect(412);
-        ann.delete(CAFE).expect(200);
-        ann.delete(CAFE).expect(404);
+        ben.delete(cafe).expect(403);
+        ann.delete(cafe).expect(403);
+        send(server, "PUT " + cafe, PLACE, 200);
+        ann.delete(cafe + "?if_match=old").expect(412);
+        ann.delete(cafe).expect(200);
+        ann.delete(cafe).expect(404);
     }
 
     private void addTooManyBusinesses() {
-        send(ann, "PUT " + CAFE, PLACE, 201);
-        send(ann, "POST /v1/businesses", PLACE, 201);
-        send(ann, "PUT /v1/businesses/third", PLACE, 422).has("/code", "too-many-businesses");
+        send(ann, ADD, PLACE, 201);
+        bar = "/v1/businesses/"
+                + send(ann, ADD, PLACE.replace("Cafe", "Bar"), 201).at("/business_id");
+        send(server, "PUT " + bar, RATED.formatted(1), 200);
+        send(ann, ADD, PLACE.replace("Cafe", "Inn"), 422).has("/code", "too-many-businesses");
 
         ExecutorService threads = Executors.newCachedThreadPool();
         List<CompletableFuture<Got>> atOnce = IntStream.range(0, 16)
                 .mapToObj(i -> CompletableFuture.supplyAsync(
-                        () -> cy.put("/v1/businesses/c" + i, PLACE.replace('\'', '"')), threads))
+                        () -> cy.post(
+                                "/v1/businesses", PLACE.replace("Cafe", "C" + i).replace('\'', '"')),
+                        threads))
                 .toList();
         threads.shutdown();
         long added =
@@ -181,7 +194,7 @@ class PhoneAppIT {
     }
 
     private void exportAndErase() {
-        List<String> own = List.of("private", "id:ben", "\"cy\"", "laps", "cafe", "Point");
+        List<String> own = List.of("private", "id:ben", "\"cy\"", "laps", "business_id", "Point");
         assertEquals(
                 own,
                 own.stream()
@@ -199,21 +212,23 @@ class PhoneAppIT {
                 own.stream()
                         .filter(EndUserIT.export(server, "/v1/users/ann")::contains)
                         .toList());
-        ben.get(CAFE).expect(404);
+        ben.get(cafe).expect(404);
+        ben.get(bar).has("/metadata/rating", "1");
         server.get("/v1/users/ann/access").has("/rate", "500");
     }
 
     private void goOnAfterASplit(LivePhone bens, int partitions) throws InterruptedException {
-        List.of("inn", "bar").forEach(id -> send(ben, "PUT /v1/businesses/" + id, PLACE, 201));
+        String inn = send(ben, ADD, PLACE.replace("Cafe", "Inn"), 201).at("/business_id");
+        send(ben, ADD, PLACE.replace("Cafe", "Bar"), 201);
 
         node.owner()
                 .post("/v1/cluster/partitions", "{\"group\":\"live\",\"count\":" + partitions + "}")
                 .has("/group", "live");
         Await.until(() -> server.get("/v1/info").body().contains("\"live\",\"partitions\":" + partitions));
 
-        Await.untilAsserted(() -> send(ben, "PUT " + CAFE, PLACE, 422));
-        ben.delete("/v1/businesses/inn").expect(200);
-        send(ben, "PUT " + CAFE, PLACE, 201);
+        Await.untilAsserted(() -> send(ben, ADD, PLACE, 422));
+        ben.delete("/v1/businesses/" + inn).expect(200);
+        send(ben, ADD, PLACE, 201);
         send(cy, "POST /v1/users/cy/friends/id:ben/invite", "{}", 200);
         bens.await("invited", "cy");
         assertEquals(List.of("Cy"), names(ben, "id:ben/friends"));

@@ -27,13 +27,26 @@ record NewBusiness(
 
     static Read<Verb.Intent<Businesses>> read(Request request) {
         NewBusiness made = REQUEST.read(request);
-        String id = made.businessId.orElseGet(() -> PlacesFeature.derivedId(
-                made.details.name(),
-                made.details.latitude(),
-                made.details.longitude(),
-                made.details.address().orElse("")));
+        Optional<String> adder =
+                request.principal().user().filter(any -> made.businessId.isEmpty() && request.writes(5));
+        String id = made.businessId.or(() -> adder.map(made::idFor)).orElseGet(() -> made.derivedId(""));
         return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile, made.derived)
                 .command()
-                .then(command -> OwnerWrite.intent(command, request, Optional.empty()));
+                .then(command -> adder.isPresent()
+                        ? Read.good(OwnerWrite.adding(command, adder.get()))
+                        : OwnerWrite.intent(command, request, Optional.empty()));
+    }
+
+    /** Each user has ids of their own, and so cannot take one that an import or another user will need. */
+    private String idFor(String user) {
+        return "user-" + derivedId(user + "\n");
+    }
+
+    private String derivedId(String salt) {
+        return PlacesFeature.derivedId(
+                salt + details.name(),
+                details.latitude(),
+                details.longitude(),
+                details.address().orElse(""));
     }
 }

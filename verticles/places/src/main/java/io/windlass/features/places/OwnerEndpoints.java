@@ -18,8 +18,10 @@ import java.util.Optional;
 
 /** The endpoints of the owners of businesses. */
 final class OwnerEndpoints {
-    static final Malformed NOT_OWNER =
-            new Malformed(Malformed.FORBIDDEN, "business_id", "the user does not own this business");
+    static final Malformed NOT_OWNER = new Malformed(
+            Malformed.FORBIDDEN,
+            "business_id",
+            "the user does not own this business; to add one, POST /v1/businesses without business_id");
 
     private static final String PATH = BusinessEndpoints.ALL_PATH + "/{business_id}/owner";
 

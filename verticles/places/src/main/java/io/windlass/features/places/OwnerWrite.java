@@ -27,14 +27,23 @@ record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
         if (command instanceof BusinessCommand.RemoveBusiness) {
             return request.writes(5) ? Read.good(write.remove()) : new Read.Bad<>(OwnerCommand.NOT_ALLOWED);
         }
+        return Read.good(write.routed(write.edit(command)));
+    }
+
+    /** Adds a business for a user, under an id that the user has not chosen. */
+    static Verb.Intent<Businesses> adding(BusinessCommand command, String user) {
+        OwnerWrite write = new OwnerWrite(new EndUser(command.id().tenant(), user), command.id(), Optional.empty());
+        return write.add(write.edit(command));
+    }
+
+    private Ownership.PutAsOwner edit(BusinessCommand command) {
         var whole = command instanceof BusinessCommand.PutBusiness plain
                 ? new BusinessCommand.PutBusinessWithProfile(plain.id(), plain.details(), Profile.NONE)
                 : (BusinessCommand.PutBusinessWithProfile) command;
-        Ownership.PutAsOwner edit = new Ownership.PutAsOwner(user.get(), whole);
-        return Read.good(request.writes(5) ? write.put(edit) : write.routed(edit));
+        return new Ownership.PutAsOwner(user.userId(), whole);
     }
 
-    /** Removes a business whatever the tenant allows, unless it is no longer the user's. */
+    /** Removes a business whatever the tenant allows, unless it has a rating or is no longer the user's. */
     static Plan.Step<Businesses, Answer> takeBack(EndUser user, String businessId) {
         Business.Id id = new Business.Id(user.tenant(), businessId);
         return Plan.submit(
@@ -50,7 +59,7 @@ record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
                         .then(remove -> Plan.submit(routed(remove))));
     }
 
-    private Verb.Intent<Businesses> put(Ownership.PutAsOwner edit) {
+    private Verb.Intent<Businesses> add(Ownership.PutAsOwner edit) {
         return spread(
                 new OwnerCommand.AddAsOwner(edit, Optional.empty(), 0),
                 partitions -> Allowance.of(user, partitions)

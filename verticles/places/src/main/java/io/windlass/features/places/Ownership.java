@@ -89,10 +89,7 @@ record Ownership(
 
         /** An owner may repeat the rating in the metadata or leave it out, but not change it. */
         Outcome<Businesses> keepingRating(Businesses state, Moment moment) {
-            List<Metadata.Entry> rating = state.find(put.id())
-                    .map(Listing::profile)
-                    .orElse(Profile.NONE)
-                    .rating();
+            List<Metadata.Entry> rating = state.rating(put.id());
             Profile wish = put.profile();
             if (!rating.containsAll(wish.rating())) {
                 return Outcome.answered(new Malformed(
