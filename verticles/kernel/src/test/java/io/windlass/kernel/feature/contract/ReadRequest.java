@@ -59,7 +59,7 @@ public final class ReadRequest implements Request {
     }
 
     /** A request that was read well, in the format of {@code run}. */
-    static Request of(Read<Request> read, LiveRun<?> run) {
+    public static Request of(Read<Request> read, LiveRun<?> run) {
         return ((ReadRequest) ((Read.Good<Request>) read).value()).inFormat(run.requestFormat);
     }
 

@@ -69,7 +69,7 @@ record SetCopy(KeySteps destination, Formula formula, Members target, List<Membe
         return Optional.of(new SetCopy(destination, formula, target, sources)).filter(SetCopy::needsStaging);
     }
 
-    /** Only a staged set can give its decimals to a key. */
+    /** Only a staged set can give its decimals to a key, and keeps the names of its players. */
     private boolean needsStaging() {
         if (!target.isRankedHere() || sources.size() > Formula.OPERANDS_MAX) {
             return false;
@@ -78,7 +78,12 @@ record SetCopy(KeySteps destination, Formula formula, Members target, List<Membe
                 ? sources.stream().mapToLong(Members::size).min().orElse(0) * sources.size()
                 : sources.stream().mapToLong(Members::size).sum();
         return read > (sources.size() <= FEW_SOURCES ? SMALL : SetCombination.LOCAL_MEMBERS_MAX)
-                || (target.isOwned() ? target.size() > SMALL : formula.decimals() > 0);
+                || (target.isOwned() ? target.size() > SMALL || mayHaveNames() : formula.decimals() > 0);
+    }
+
+    private boolean mayHaveNames() {
+        return !target.state().profiles().isEmpty()
+                && target.read(0, SMALL).stream().anyMatch(one -> target.hasMoreThanScore(destination.name(), one));
     }
 
     /** The formula that can be built before the batch runs: without the sources that it opens itself. */

@@ -22,6 +22,9 @@ final class RangePage {
     private final int limit;
     private final Header header;
 
+    /** Whether a page of the users' partitions has the same cursors, which is not so on a node of format 4. */
+    private final boolean mayGiveUp;
+
     /** By user, because one who changes ranges is in both for a moment. */
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
@@ -33,19 +36,25 @@ final class RangePage {
     /** The place after the last entry. */
     private int end;
 
-    private RangePage(SpreadQuery query, NumberKey cursor, int limit, Header header) {
+    private RangePage(SpreadQuery query, NumberKey cursor, int limit, Header header, boolean mayGiveUp) {
+        this.mayGiveUp = mayGiveUp;
         this.query = new SpreadQuery(query.leaderboard(), Optional.of((long) header.season()), query.partitions());
         this.cursor = cursor;
         this.limit = limit;
         this.header = header;
     }
 
-    /** Empty once a partition has archived the season, whose pages are then read as with a hash. */
-    static Step<Leaderboards, Optional<RangePage>> read(SpreadQuery query, NumberKey cursor, int limit) {
+    /**
+     * Empty if the page is to be read as with a hash: once a partition has archived the season, and if the page crosses
+     * the border of two partitions, since a member who moves between them may be found in neither.
+     */
+    static Step<Leaderboards, Optional<RangePage>> read(
+            SpreadQuery query, NumberKey cursor, int limit, boolean mayGiveUp) {
         return query.read(Route.at(0), new SpreadReaders.ReadCopies(cursor, limit))
                 .then(first -> {
                     Header own = first.slice().header();
-                    return new RangePage(query, cursor, limit, new Header(own.id(), own.season(), first.total()))
+                    return new RangePage(
+                                    query, cursor, limit, new Header(own.id(), own.season(), first.total()), mayGiveUp)
                             .add(first, 1);
                 });
     }
@@ -57,6 +66,12 @@ final class RangePage {
         SpreadReaders.Slice slice = range.slice();
         if (slice.isOutdated()) {
             return Plan.refuse(RankPages.OUTDATED);
+        }
+        boolean beginsHere = next == 1 || slice.from() > 0;
+        boolean isInside = beginsHere && slice.members().size() == limit;
+        boolean isBehind = slice.members().isEmpty() && next < query.partitions();
+        if (mayGiveUp && !isInside && !isBehind) {
+            return Plan.done(Optional.empty());
         }
         end = passed + slice.from();
         for (SpreadReaders.Keyed member : slice.members()) {

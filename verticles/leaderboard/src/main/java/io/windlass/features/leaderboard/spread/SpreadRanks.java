@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -55,7 +56,7 @@ public final class SpreadRanks {
         var cursor = LeaderboardFields.cursor(request);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         if (SpreadNames.isRanged(request) && !LeaderboardFields.usesOffsets(request)) {
-            return RangePage.read(query, cursor, limit)
+            return RangePage.read(query, cursor, limit, request.writes(5))
                     .then(page ->
                             page.isPresent() ? Plan.done(page.get().document(request)) : pageOfAll(cursor, limit));
         }
@@ -153,14 +154,16 @@ public final class SpreadRanks {
 
     private Step<Leaderboards, SpreadReaders.Best> best(int limit) {
         return SpreadNames.isRanged(request)
-                ? RangePage.read(query, NumberKey.FIRST, limit)
+                ? RangePage.read(query, NumberKey.FIRST, limit, true)
                         .then(page -> page.isPresent() ? Plan.done(page.get().best()) : bestOfAll(limit))
                 : bestOfAll(limit);
     }
 
     /** A user's entry with its rank, if the user has a score. */
     Step<Leaderboards, Optional<Entry>> entry(String user) {
-        return query.read(SpreadNames.home(request, user), new SpreadReaders.ReadAmong(List.of(player(user))))
+        return query.read(SpreadNames.home(request, user), new SpreadReaders.FindPlayer(home(user), player(user)))
+                .map(found ->
+                        found.place().map(SpreadReaders.Place::entry).stream().toList())
                 .then(this::rank)
                 .map(found -> found.stream().findFirst());
     }
@@ -205,18 +208,30 @@ public final class SpreadRanks {
                 });
     }
 
-    /** Computes the global ranks of members by counting the better scores in all partitions. */
+    /** Turns the ranks that members have in their own partitions into global ones. */
     private Step<Leaderboards, List<Entry>> rank(List<Entry> entries) {
         var count =
                 new SpreadReaders.CountAhead(entries.stream().map(Entry::points).toList());
         return query.readAll(partition -> count)
                 .map(parts -> IntStream.range(0, entries.size())
-                        .mapToObj(i -> entries.get(i)
-                                .ranked(1
-                                        + parts.stream()
-                                                .mapToLong(ahead -> ahead.get(i))
-                                                .sum()))
+                        .mapToObj(i -> behindOthers(
+                                entries.get(i),
+                                partition -> parts.get(partition).get(i)))
                         .toList());
+    }
+
+    /** The later count of the member's own partition may include the member, with a newer score. */
+    private Entry behindOthers(Entry entry, IntToLongFunction ahead) {
+        int home = home(entry.user());
+        return entry.ranked(entry.rank()
+                + IntStream.range(0, query.partitions())
+                        .filter(other -> other != home)
+                        .mapToLong(ahead)
+                        .sum());
+    }
+
+    private int home(String user) {
+        return SpreadNames.home(request, user).partition(query.partitions()).orElseThrow();
     }
 
     private <P> List<Entry> merged(List<P> parts, Function<P, List<Entry>> entries) {

@@ -73,6 +73,16 @@ class StagedSetsTest {
     }
 
     @Test
+    void aSmallDestinationKeepsTheNamesOfItsPlayers() {
+        boards.open("order", "desc");
+        boards.call("POST", "/scores", "user", "ann", "score", 5L, "name", "Ann");
+
+        assertEquals("1; 1; 7", boards.exec("ZADD today 2 ann", "ZUNIONSTORE race 2 race today", "ZSCORE race ann"));
+
+        assertEquals(List.of("Ann"), BoardGroup.values(boards.call("GET", ""), "name"));
+    }
+
+    @Test
     void aDestinationKeepsItsSettingsAndItsPastSeasons() {
         load("a", 0);
         boards.open("order", "asc");

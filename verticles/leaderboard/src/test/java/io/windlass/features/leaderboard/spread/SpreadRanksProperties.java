@@ -6,9 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.leaderboard.Copies;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Plans;
+import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.field.Read;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,6 +64,43 @@ class SpreadRanksProperties {
                 scores.clear();
             }
         }
+    }
+
+    @Seeds(4)
+    void aLonePlayerLeadsWhileTheScoreChangesBetweenAllReadsOfPartitions(long seed) {
+        Random random = new Random(seed);
+        call("POST /v1/leaderboards", "id", "chess", "partition", "range", "ranges", List.of(2L, 4L));
+        Runnable move = () -> {
+            call("POST " + BOARD + "/scores", "id", "chess", "user", "ann", "score", random.nextLong(6));
+            copies.carry();
+        };
+        for (int round = 0; round < 10; round++) {
+            for (String path : List.of("", "/users/{user}", "/users/{user}/around")) {
+                var step = begin(path);
+                while (step instanceof Plan.Pending) {
+                    move.run();
+                    step = Plans.next(step, group);
+                }
+                assertEquals(
+                        List.of(1L),
+                        shown(JsonText.of(step.answer())).stream()
+                                .map(Shown::rank)
+                                .toList(),
+                        path);
+            }
+        }
+    }
+
+    private Plan.Step<Leaderboards, Answer> begin(String path) {
+        Endpoint<Leaderboards> endpoint = group.feature().endpoints().stream()
+                .filter(one -> one.method() == Endpoint.Method.GET && one.path().equals(BOARD + path))
+                .findFirst()
+                .orElseThrow();
+        Map<String, Object> fields = path.isEmpty() ? Map.of("id", "chess") : Map.of("id", "chess", "user", "ann");
+        var first = group.partitions().get(0);
+        var request = ReadRequest.of(ReadRequest.read(0, first.shared(), endpoint.fields(), fields), first);
+        var read = ((Verb.Ask<Leaderboards>) endpoint.verb()).reader().read(request);
+        return ((Read.Good<? extends Verb.Asking<Leaderboards>>) read).value().begin(3);
     }
 
     private void play(Random random, boolean isHashed) {
