@@ -116,6 +116,13 @@ groups:
           summary: "The audit trail lacks actions of {{ $labels.instance }}"
           description: "Save the lines of its log that say: not in the audit trail. A restart ends this alert."
 
+      - alert: WindlassLocationsLost
+        expr: increase(windlass_history_locations_total{result!="kept"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has dropped locations ({{ $labels.result }})"
+          description: "lost: the disk was too slow for the history. unsent: Kafka was down or slow, so its topic has a gap."
+
       - alert: WindlassWebhookBehind
         expr: max(windlass_webhook_lag_seconds) > 900
         labels: {severity: ticket}

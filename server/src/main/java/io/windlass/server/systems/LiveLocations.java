@@ -61,8 +61,10 @@ public final class LiveLocations {
         this.trails = days == 0
                 ? Optional.empty()
                 : Optional.of(histories.open(root.resolve(TrailStore.DIRECTORY), days, room));
-        this.topic =
-                config.friends().topic().filter(any -> isOn).map(settings -> new KafkaTrails(vertx, settings, files()));
+        this.topic = config.friends()
+                .topic()
+                .filter(any -> isOn)
+                .map(settings -> new KafkaTrails(vertx, settings, files(), histories.meters()::unsent));
     }
 
     private Trails files() {
@@ -82,7 +84,7 @@ public final class LiveLocations {
     /** Registers the meters in {@code registry}. */
     public void register(MeterRegistry registry) {
         LiveMeters.register(registry);
-        trails.ifPresent(store -> histories.meters().register(registry));
+        histories.meters().register(registry);
     }
 
     /** Creates the friends feature on top of these parts. */

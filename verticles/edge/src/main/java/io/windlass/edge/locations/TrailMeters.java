@@ -8,11 +8,18 @@ import java.util.concurrent.atomic.LongAdder;
 public final class TrailMeters {
     private final LongAdder kept = new LongAdder();
     private final LongAdder lost = new LongAdder();
+    private final LongAdder unsent = new LongAdder();
 
     /** Registers the counters in {@code registry}. */
     public void register(MeterRegistry registry) {
         counter("kept", kept, registry);
         counter("lost", lost, registry);
+        counter("unsent", unsent, registry);
+    }
+
+    /** Counts a step that Kafka has not confirmed. */
+    public void unsent() {
+        unsent.increment();
     }
 
     /** Counts a step as kept or lost. */
@@ -22,7 +29,8 @@ public final class TrailMeters {
 
     private static void counter(String result, LongAdder count, MeterRegistry registry) {
         FunctionCounter.builder("windlass_history_locations", count, LongAdder::sum)
-                .description("Locations for the history; lost ones came faster than the disk wrote")
+                .description(
+                        "Locations for the history; lost ones came too fast for the disk, unsent ones missed Kafka")
                 .tag("result", result)
                 .register(registry);
     }

@@ -58,6 +58,19 @@ final class FriendMessages {
         };
     }
 
+    /** The node has given up a location of the client's own user. */
+    static Document lost(Sighting own) {
+        return out -> {
+            out.text("op", "error");
+            out.text("code", "outcome-unknown");
+            out.text("field", "time");
+            out.text(
+                    "detail",
+                    "no leader has confirmed the location of " + Timestamps.format(own.timeNanos())
+                            + ": send it again");
+        };
+    }
+
     private static void members(Sighting sighting, DocumentWriter out) {
         Coordinates place = sighting.place();
         out.text("user", sighting.user());

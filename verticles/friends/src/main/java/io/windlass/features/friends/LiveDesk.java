@@ -109,7 +109,15 @@ final class LiveDesk implements SignalDesk {
         if (session.isNews(self)) {
             placed(session, self);
         }
-        publish(session.number(), session.user(), self, accuracyMetres);
+        int number = session.number();
+        publish(number, session.user(), self, accuracyMetres, () -> lost(number, self));
+    }
+
+    private void lost(int client, Sighting self) {
+        LiveSession session = sessions.find(client);
+        if (session != null) {
+            session.tellLost(self);
+        }
     }
 
     /** Publishes the locations of a request, and answers when their leaders have them. */
@@ -118,7 +126,7 @@ final class LiveDesk implements SignalDesk {
         Set<Integer> open = new HashSet<>();
         for (LocationReport report : reports) {
             LiveSession.User user = user(tenant, report.user().orElseThrow());
-            publish(0, user, report.sighting(user.name(), nowNanos), report.accuracyMetres());
+            publish(0, user, report.sighting(user.name(), nowNanos), report.accuracyMetres(), () -> {});
             open.add(user.home(partitions));
         }
         if (open.isEmpty()) {
@@ -134,10 +142,10 @@ final class LiveDesk implements SignalDesk {
         }
     }
 
-    private void publish(int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
+    private void publish(int client, LiveSession.User user, Sighting sighting, int accuracyMetres, Runnable onLost) {
         Runnable send = () -> tell(Signal.SEEN, client, user, sighting, accuracyMetres);
         send.run();
-        sent.get(user.home(partitions)).add(user.homes(), send);
+        sent.get(user.home(partitions)).add(user.homes(), send, onLost);
     }
 
     /** Changes the radius of a session. */

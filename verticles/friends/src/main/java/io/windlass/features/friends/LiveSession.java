@@ -264,6 +264,14 @@ final class LiveSession {
         return awaited.isEmpty() || nowNanos >= snapshotNanos;
     }
 
+    /** Reports that no leader has confirmed a location, unless the client has stopped reading. */
+    void tellLost(Sighting own) {
+        if (client.isReady()) {
+            client.send(FriendMessages.lost(own));
+            client.flush();
+        }
+    }
+
     /** Discards pending messages after the client has disconnected. */
     void end() {
         invitations = Optional.empty();

@@ -29,6 +29,7 @@ final class SentLocations {
     private final Queue<Sent> sent = new ArrayDeque<>();
     private final Queue<Waiter> waiters = new ArrayDeque<>();
     private int nextProbe = 1;
+    private int receivedProbe;
 
     /** The time of the first turn, or of the last change of leader. */
     private long keptFromNanos;
@@ -37,7 +38,7 @@ final class SentLocations {
     private long nowNanos;
 
     /** The receipt of {@code probe} covers the location. */
-    private record Sent(IntUnaryOperator homes, Runnable resend, int probe, long atNanos) {}
+    private record Sent(IntUnaryOperator homes, Runnable resend, Runnable onLost, int probe, long atNanos) {}
 
     private record Waiter(Consumer<Boolean> onEnd, int probe, long endNanos) {}
 
@@ -46,12 +47,15 @@ final class SentLocations {
         this.countMax = countMax;
     }
 
-    /** Keeps a location. Beyond the limit the oldest one goes, and a request that waits for it fails. */
-    void add(IntUnaryOperator homes, Runnable resend) {
-        sent.add(new Sent(homes, resend, nextProbe, nowNanos));
+    /** Keeps a location. Beyond the limit the oldest one goes; its sender hears of that unless a leader has it. */
+    void add(IntUnaryOperator homes, Runnable resend, Runnable onLost) {
+        sent.add(new Sent(homes, resend, onLost, nextProbe, nowNanos));
         if (sent.size() > countMax) {
-            int lost = sent.remove().probe;
-            end(waiter -> waiter.probe - lost <= 0, false);
+            Sent oldest = sent.remove();
+            end(waiter -> waiter.probe - oldest.probe <= 0, false);
+            if (oldest.probe - receivedProbe > 0) {
+                oldest.onLost.run();
+            }
         }
     }
 
@@ -62,6 +66,7 @@ final class SentLocations {
     }
 
     void received(int probe) {
+        receivedProbe = probe;
         end(waiter -> waiter.probe - probe <= 0, true);
         while (!sent.isEmpty()
                 && sent.element().probe - probe <= 0
@@ -104,7 +109,7 @@ final class SentLocations {
             // No probe yet: it must follow the locations.
             descendants.forEach(one -> one.waiters.add(new Waiter(onEnd, one.nextProbe, waiter.endNanos)));
         }
-        sent.forEach(one -> all.get(one.homes.applyAsInt(all.size())).add(one.homes, one.resend));
+        sent.forEach(one -> all.get(one.homes.applyAsInt(all.size())).add(one.homes, one.resend, one.onLost));
     }
 
     private void end(Predicate<Waiter> isOver, boolean isReceived) {

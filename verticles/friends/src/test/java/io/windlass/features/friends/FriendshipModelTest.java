@@ -1,6 +1,7 @@
 package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.friends.state.FriendCount;
@@ -8,6 +9,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -174,6 +176,19 @@ class FriendshipModelTest {
         checkState("ben", "ann", "friends");
         assertEquals("off null", members(group.call("GET" + FRIEND, "user_id", "ann", "friend_id", "ben")));
         assertEquals("off null", members(group.call("GET" + FRIEND, "user_id", "ben", "friend_id", "ann")));
+    }
+
+    @Test
+    void aHiddenUserWhoSharesUntilSomeTimeMustChooseAPrecision() {
+        String share = "POST" + FRIEND + "/share";
+        String end = Timestamps.format(now + HOUR);
+        group.call("PUT" + FRIEND, "user_id", "ann", "friend_id", "ben", "precision", "off");
+
+        Answer hidden = group.call(share, "user_id", "ann", "friend_id", "ben", "expires_at", end);
+        Answer shown = group.call(share, "user_id", "ben", "friend_id", "ann", "expires_at", end);
+
+        assertEquals("precision", assertInstanceOf(Malformed.class, hidden).field());
+        assertEquals("exact " + end, members(shown));
     }
 
     @Test

@@ -40,6 +40,22 @@ class LiveFriendsTest {
     }
 
     @Test
+    void aPhoneHearsOfALocationThatIsDroppedBeforeALeaderHasIt() {
+        Phone tablet = new Phone();
+        LiveSession annas = open(0, "anna", anna);
+        move(0, open(0, "anna", tablet), 0, 0);
+        town.pass(1_000);
+        town.isLost = () -> true;
+
+        for (int i = 0; i <= 32_000 / 3; i++) {
+            town.desks.get(0).moved(annas, town.at("anna", 0, 0), 0);
+        }
+
+        assertEquals(List.of("snapshot", "error outcome-unknown"), anna.told);
+        assertEquals(List.of("snapshot"), tablet.told);
+    }
+
+    @Test
     void locationsGoOnInAFullPoolAndCountUntilTheyEnd() {
         town.memory.hold(town.memory.free());
         LongSupplier counted = () -> town.memory.pool().used() - town.memory.used();

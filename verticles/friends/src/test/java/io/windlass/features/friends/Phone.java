@@ -32,6 +32,8 @@ final class Phone implements LiveClient {
         if (members.get("op").equals("left")) {
             told.add("left " + members.get("user") + " " + members.get("reason"));
             screen.remove(members.get("user"));
+        } else if (members.get("op").equals("error")) {
+            told.add("error " + members.get("code"));
         } else {
             told.add("snapshot");
             screen.clear();

@@ -78,7 +78,7 @@ sealed interface OwnerCommand extends RecordCommand<Businesses>, Edit<Businesses
         }
     }
 
-    /** Removes a business if the user owns it. A rated one stays, or its owner could add it again without the rating. */
+    /** Removes a business if the user owns it. A rated one stays, since its owner could add it again unrated. */
     @Message(value = 0x0519, format = 5)
     record RemoveAsOwner(String user, Business.Id id, Optional<Integer> limit) implements OwnerCommand, FreesSpace {
         @Override

@@ -20,7 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Also publishes each step to a topic, keyed by the subject's name. Delivery is at most once: a
- * crash loses the queued steps, and during a long Kafka outage new steps are dropped.
+ * crash loses the queued steps, and during a long Kafka outage new steps are dropped and counted.
  */
 public final class KafkaTrails implements Trails {
     private static final long PERIOD_MILLIS = 200;
@@ -30,6 +30,7 @@ public final class KafkaTrails implements Trails {
     private final Vertx vertx;
     private final KafkaSettings settings;
     private final Trails kept;
+    private final Runnable onLost;
     private final WorkerExecutor worker;
     private final Queue<Told> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
     private final EngineStatus status =
@@ -46,11 +47,13 @@ public final class KafkaTrails implements Trails {
      * Begins to send.
      *
      * @param kept the underlying store
+     * @param onLost called on any thread for each step that is given up
      */
-    public KafkaTrails(Vertx vertx, KafkaSettings settings, Trails kept) {
+    public KafkaTrails(Vertx vertx, KafkaSettings settings, Trails kept, Runnable onLost) {
         this.vertx = vertx;
         this.settings = settings;
         this.kept = kept;
+        this.onLost = onLost;
         this.worker = vertx.createSharedWorkerExecutor("kafka-locations", 1);
         vertx.setTimer(PERIOD_MILLIS, timer -> send());
     }
@@ -58,7 +61,9 @@ public final class KafkaTrails implements Trails {
     @Override
     public void add(Thing thing, Location step) {
         kept.add(thing, step);
-        waiting.offer(new Told(thing, step));
+        if (!waiting.offer(new Told(thing, step))) {
+            onLost.run();
+        }
     }
 
     /** Steps that were sent stay in the topic. */
@@ -114,6 +119,7 @@ public final class KafkaTrails implements Trails {
                     status.succeeded();
                 } else {
                     status.failed(problem);
+                    onLost.run();
                 }
             });
         }
