@@ -9,10 +9,14 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.production.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +57,56 @@ class RedisMirrorIT {
                 server.destroyForcibly().waitFor();
             }
         }
+    }
+
+    @Test
+    @Tag("release")
+    void aRedisThatIsAddedLaterGetsTheScoresWhoseEventsHaveExpired() throws Exception {
+        int port = Launch.freePort();
+        Launch launch = Launch.on(directory.resolve("node"))
+                .with("log.segment.bytes=1048576")
+                .with("snapshot.bytes=1048576");
+        Launch longAgo = launch.under(
+                "env",
+                "LD_PRELOAD=" + Commands.run(directory, "faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"),
+                "FAKETIME=-40d",
+                "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                "FAKETIME_FORCE_MONOTONIC_FIX=0");
+        try (RunningServer node = longAgo.startReady()) {
+            node.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
+            node.client().post("/v1/leaderboards", "{\"id\":\"go\"}").expect(201);
+            reportMany(node.client(), BOARD);
+            node.client().post(BOARD + "/seasons/1/end", "{}").expect(200);
+            play(node.client(), 3);
+            for (int i = 0; i < 30; i++) {
+                reportMany(node.client(), "/v1/leaderboards/go");
+            }
+        }
+        try (RunningServer node = launch.startReady()) {
+            Await.untilAsserted(() -> {
+                reportMany(node.client(), "/v1/leaderboards/go");
+                node.client().get(BOARD + "/users/u0/history?season=1").has("/truncated", "true");
+            });
+        }
+        Process server = Redis.server(directory.resolve("redis"), port);
+        try (RunningServer node =
+                        launch.with("redis.server=redis://127.0.0.1:" + port).startReady();
+                Redis redis = new Redis(port)) {
+            node.client().get(BOARD).has("/total", "3");
+            List<String> counts = List.of("ZCARD leaderboard:chess:1", "ZCARD leaderboard:chess:2");
+            Await.untilAsserted(() -> assertEquals(List.of(":2500", ":3"), redis.send(counts)));
+            redis.send("FLUSHALL");
+            Await.untilAsserted(() -> assertEquals(List.of(":2500", ":3"), redis.send(counts)));
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    private static void reportMany(Client client, String board) {
+        String body = IntStream.range(0, 2_500)
+                .mapToObj(i -> "{\"user\":\"u%d\",\"delta\":%d}".formatted(i, i % 7))
+                .collect(Collectors.joining(",", "{\"scores\":[", "]}"));
+        client.post(board + "/scores/batch", body).expect(200);
     }
 
     @Test

@@ -27,6 +27,11 @@ public interface EventSink {
         return false;
     }
 
+    /** Whether it keeps a copy of rows, and so takes the present ones in place of events that have expired. */
+    default boolean copiesRows() {
+        return false;
+    }
+
     /**
      * Reports the sink's own position in a partition, which may be behind {@code noted} if it lost
      * data. May be called on any thread.

@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.ScoreExport;
 import io.windlass.features.leaderboard.core.SpreadCauses;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Winners;
@@ -59,6 +60,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
 public final class LeaderboardFeature
@@ -102,6 +104,11 @@ public final class LeaderboardFeature
     @Override
     public String name() {
         return "leaderboard";
+    }
+
+    @Override
+    public Optional<Supplier<NoticePage>> rowNotices(Leaderboards committed) {
+        return Optional.of(ScoreExport.from(committed, 1));
     }
 
     @Override

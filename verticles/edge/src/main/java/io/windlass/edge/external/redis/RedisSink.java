@@ -57,6 +57,11 @@ public final class RedisSink implements EventSink {
         return 2;
     }
 
+    @Override
+    public boolean copiesRows() {
+        return true;
+    }
+
     /**
      * Reads the position from Redis, retrying until it responds; a missing position counts as 0.
      */

@@ -3,11 +3,16 @@ package io.windlass.edge.node.hosting;
 import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.export.Advance;
 import io.windlass.kernel.export.ExportFeature;
+import io.windlass.kernel.feature.ExportedFeature.NoticePage;
 import io.windlass.kernel.partition.EventFeed;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Loop;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Sends the committed events of a partition to a sink while this node leads the partition, one
@@ -25,12 +30,20 @@ final class Exporter {
     /** A split waits this long for a frame that is on its way. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long EMPTY_PAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
     private static final long UNKNOWN = EventSink.UNKNOWN;
 
     private final EventSink sink;
     private final Loop loop;
     private final KnownLeader leadership;
     private long taken = UNKNOWN;
+
+    /** The position that the sink should have. The events from there to {@link #taken} have no notices. */
+    private long expected = UNKNOWN;
+
+    /** The rows that the sink still needs in place of expired events. */
+    private Optional<Supplier<NoticePage>> rows = Optional.empty();
     /** The end of the last frame that the sink has acknowledged to this leader. */
     private long acknowledged;
 
@@ -86,6 +99,9 @@ final class Exporter {
             noteAcknowledged(partition);
         } else if (taken == UNKNOWN) {
             ask(partition, noted(partition));
+        } else if (rows.isPresent()) {
+            isBusy = true;
+            partition.events().read(rows.get(), page -> sendRows(partition, page));
         } else if (taken < partition.committed().sequence()) {
             isBusy = true;
             isSending = true;
@@ -108,9 +124,27 @@ final class Exporter {
                 partition.events().ancestry(),
                 noted,
                 known -> loop.execute(() -> {
-                    taken = known;
+                    taken = known == expected ? Math.max(taken, known) : known;
+                    expected = known;
+                    rows = sink.copiesRows() && taken < partition.events().expired()
+                            ? partition.events().rows()
+                            : Optional.empty();
                     next(partition);
                 }));
+    }
+
+    /** The sink stays at its position, so that the next leader sends all rows again. With 0 it would notice no loss. */
+    private void sendRows(Partition partition, NoticePage page) {
+        rows = page.next();
+        if (page.notices().isEmpty()) {
+            loop.schedule(() -> next(partition), EMPTY_PAGE_NANOS);
+            return;
+        }
+        Moment position = new Moment(partition.committed().partition(), Math.max(1, taken), 0);
+        List<EventSink.Told> notices = page.notices().stream()
+                .map(notice -> new EventSink.Told("", position, notice))
+                .toList();
+        send(partition, new EventFeed.Batch(notices, position.sequence()));
     }
 
     private void send(Partition partition, EventFeed.Batch batch) {
@@ -129,6 +163,10 @@ final class Exporter {
                 isDone -> loop.execute(() -> {
                     if (isDone) {
                         taken = batch.last();
+                        expected = batch.notices()
+                                .get(batch.notices().size() - 1)
+                                .moment()
+                                .sequence();
                         acknowledged = taken;
                         failedSends = 0;
                         noteLater(partition);
