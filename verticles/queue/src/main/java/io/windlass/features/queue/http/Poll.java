@@ -14,6 +14,7 @@ import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -139,7 +140,11 @@ public final class Poll {
         return renew(member.get(), nowNanos)
                 .then(
                         renewed -> run(standing.group, renewed),
-                        refusal -> refusal.isStale() ? round() : Plan.refuse(refusal));
+                        refusal -> isExpelled(refusal) ? round() : Plan.refuse(refusal));
+    }
+
+    private static boolean isExpelled(Answer refusal) {
+        return refusal instanceof Rejected rejected && rejected.rejection() == QueueRejection.MEMBER_UNKNOWN;
     }
 
     /** Sends a heartbeat if one is due. */

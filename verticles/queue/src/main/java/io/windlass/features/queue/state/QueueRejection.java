@@ -36,7 +36,7 @@ public enum QueueRejection implements Rejection {
     /** The group has too many members, or a member's metadata is too large. */
     GROUP_FULL(1_810, 409, Retry.LATER, "The consumer group has reached its maximum size"),
     /** The member never joined, or its session expired. */
-    MEMBER_UNKNOWN(1_811, 404, Retry.SAME_ID, "The member is unknown to the consumer group"),
+    MEMBER_UNKNOWN(1_811, 404, Retry.NEVER, "The member is unknown to the consumer group"),
     /** Another process has taken the place of a static member. */
     MEMBER_FENCED(1_842, 409, Retry.NEVER, "Another consumer has the same group.instance.id"),
 
