@@ -31,6 +31,7 @@ public final class StoreRun {
     private final WorkerExecutor keeper;
     private final AtomicBoolean isKeeping = new AtomicBoolean();
     private volatile boolean hasFailed;
+    private volatile boolean isStopping;
     private volatile List<Long> timers = List.of();
 
     /**
@@ -85,7 +86,8 @@ public final class StoreRun {
     }
 
     private void failed(Throwable problem) {
-        if (!hasFailed) {
+        // The stop interrupts a compaction, which the next start repeats.
+        if (!hasFailed && !isStopping) {
             hasFailed = true;
             LOG.error("samples cannot be written: {}", problem.toString());
         }
@@ -93,6 +95,7 @@ public final class StoreRun {
 
     /** Flushes and closes the files. */
     public Future<Void> stop() {
+        isStopping = true;
         timers.forEach(vertx::cancelTimer);
         return writer.<Void>executeBlocking(() -> {
                     stores.close();
