@@ -17,10 +17,11 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record Authority(Path directory) {
     private static final String NAME = "authority";
+    private static final int DAYS = 3_650;
 
     static Authority create(Path directory) throws IOException {
         Authority authority = new Authority(Files.createDirectories(directory));
-        authority.issue(NAME, "");
+        authority.issue(NAME, DAYS, "");
         return authority;
     }
 
@@ -30,9 +31,10 @@ record Authority(Path directory) {
     }
 
     /** Issues a certificate for an IP address; returns the path of its files without the ending. */
-    Path sign(String address) {
+    Path sign(String address, int days) {
         issue(
                 address,
+                days,
                 " -CA authority.crt -CAkey authority.key -addext basicConstraints=CA:FALSE"
                         + " -addext subjectAltName=IP:"
                         + address);
@@ -54,8 +56,8 @@ record Authority(Path directory) {
         return context;
     }
 
-    private void issue(String name, String options) {
-        String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
+    private void issue(String name, int days, String options) {
+        String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days " + days
                 + " -subj /CN=%1$s -keyout %1$s.key -out %1$s.crt".formatted(name)
                 + options;
         Commands.run(directory, command.split(" ", -1));

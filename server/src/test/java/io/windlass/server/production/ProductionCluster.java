@@ -70,7 +70,7 @@ public final class ProductionCluster implements AutoCloseable {
     }
 
     private Launch launch(int node, Path data) {
-        Path own = authority.sign(host(node));
+        Path own = authority.sign(host(node), 30);
         String peers = NODES.stream()
                 .map(one -> one + "=" + host(one) + ":" + peerPort)
                 .collect(Collectors.joining(","));
@@ -142,6 +142,11 @@ public final class ProductionCluster implements AutoCloseable {
     public RunningServer begin(int node, UnaryOperator<Launch> change) throws IOException {
         running.put(node, change.apply(launches.get(node - 1)).start());
         return running.get(node);
+    }
+
+    /** Writes new certificates, which end in {@code days}, over those of all nodes. */
+    public void renewCertificates(int days) {
+        NODES.forEach(node -> authority.sign(host(node), days));
     }
 
     /** Fails if a node has ended, or has logged a bug or a stopped partition since its start. */

@@ -22,7 +22,7 @@ public enum Release {
                 mv "$1.new" "$1"
             fi
             cd "$1"
-            MAVEN_OPTS=$maven_jvm scripts/run --new-key
+            BUILT_TARGET= MAVEN_OPTS=$maven_jvm scripts/run --new-key
             """;
 
     private final String commit;
@@ -39,7 +39,7 @@ public enum Release {
     }
 
     /** Takes it from the git history and builds it, unless an earlier run has. */
-    Path checkout() throws IOException {
+    public Path checkout() throws IOException {
         Path releases = Files.createDirectories(Project.root().resolve("server/target-released"));
         String checkout = releases.resolve(commit).toString();
         // Tests in several processes ask at once.

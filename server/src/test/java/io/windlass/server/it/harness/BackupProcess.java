@@ -39,7 +39,8 @@ public record BackupProcess(int exit, String output, String errors) {
         return run("backup", before, arguments);
     }
 
-    private static BackupProcess run(String verb, List<String> before, String... arguments) throws Exception {
+    /** Runs any verb, behind the prefix {@code before} of its command line. */
+    public static BackupProcess run(String verb, List<String> before, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(before);
         command.addAll(ShortLived.jdk("java", List.of("@" + Project.jvmOptions())));
         command.addAll(Program.options());

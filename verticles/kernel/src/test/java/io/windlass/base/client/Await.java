@@ -3,8 +3,10 @@ package io.windlass.base.client;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
@@ -25,6 +27,15 @@ public final class Await {
     /** Waits until {@code source} returns an accepted value, which a failure would show. */
     public static <T> T until(Callable<T> source, Predicate<? super T> isAccepted) {
         return polling().until(source, isAccepted);
+    }
+
+    /** Returns the first accepted value of {@code source}, or else its value after {@code patience}. */
+    public static <T> T atMost(Duration patience, Supplier<T> source, Predicate<? super T> isAccepted) {
+        try {
+            return polling().atMost(patience).until(source::get, isAccepted);
+        } catch (ConditionTimeoutException late) {
+            return source.get();
+        }
     }
 
     /** Waits until {@code assertions} pass; a failure shows their last error. */
