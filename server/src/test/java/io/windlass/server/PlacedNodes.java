@@ -43,6 +43,8 @@ public final class PlacedNodes implements AutoCloseable {
     public PlacedNodes(Path directory, int nodes, String... settings) throws IOException {
         this.directory = directory;
         this.settings.addAll(List.of("http.port=0", "log.segment.bytes=1048576"));
+        // A busy machine stalls a loop for a second, which would close its links and fail the requests on them.
+        this.settings.add("peers.timeout.millis=2000");
         this.settings.addAll(List.of(settings));
         list(nodes);
         for (int node = 1; node <= nodes; node++) {
