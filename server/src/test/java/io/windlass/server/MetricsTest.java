@@ -72,11 +72,18 @@ class MetricsTest {
         for (String name : List.of("1", "2")) {
             FileDisk disk = FileDisk.open(directory.resolve(name));
             Settings settings = new Settings(Map.of(
-                    Setting.HTTP_PORT, "0",
-                    Setting.BINARY_PORT, "0",
-                    Setting.NODE_ID, name,
-                    Setting.PEERS_NODES, peers,
-                    Setting.LOG_SEGMENT_BYTES, "16777216"));
+                    Setting.HTTP_PORT,
+                    "0",
+                    Setting.BINARY_PORT,
+                    "0",
+                    Setting.NODE_ID,
+                    name,
+                    Setting.PEERS_NODES,
+                    peers,
+                    Setting.PEERS_TIMEOUT_MILLIS,
+                    "2000",
+                    Setting.LOG_SEGMENT_BYTES,
+                    "16777216"));
             NodeConfig plan = NodeConfig.of(settings, new GroupCounts(disk));
             Node node = new Node(plan, disk, Features::with, cause -> {});
             NODES.add(node);
@@ -121,7 +128,8 @@ class MetricsTest {
 
     private static void refuseFirst(Client client, String group) {
         String receipt = client.post(
-                        "/v1/groups/" + group + "/poll", "{\"member\":\"m\",\"topics\":[\"jobs\"],\"limit\":3}")
+                        "/v1/groups/" + group + "/poll",
+                        "{\"member\":\"m\",\"topics\":[\"jobs\"],\"limit\":3,\"visible_seconds\":3600}")
                 .at("/messages/0/receipt");
         client.post("/v1/groups/" + group + "/nack", "{\"receipts\":[\"" + receipt + "\"]}")
                 .expect(200);
