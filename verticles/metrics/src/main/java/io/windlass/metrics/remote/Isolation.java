@@ -46,7 +46,7 @@ final class Isolation {
         return to;
     }
 
-    /** Notes since when another node has had a majority, after this one has returned. */
+    /** Notes since when another node has had a majority and room for samples, after this one has returned. */
     synchronized void reported(long majoritySince, long now) {
         if (isInDoubt(now) && overruledFrom.isEmpty()) {
             if (majoritySince < to - MAJORITY_MILLIS_MIN) {

@@ -7,7 +7,6 @@ import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
-import io.windlass.metrics.tsdb.StoreCatchUp;
 import io.windlass.metrics.tsdb.StorePage;
 import io.windlass.metrics.tsdb.StorePage.Cursor;
 import io.windlass.metrics.tsdb.WriteRequest;
@@ -30,7 +29,7 @@ import java.util.function.LongSupplier;
  *   wanted   1 u8 | place | 1 u8 if the sender reads tombstones
  *   page     3 u8 | place | the next place | tenant u32 | {@link StorePage}
  *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
- *            is on an empty disk u8 | has had a majority since i64, which 0.4.0 leaves out
+ *            is on an empty disk u8 | milliseconds with a majority and room i64, which 0.4.0 leaves out
  *   place    from i64 | tenant u32 | series u32 | day i64 | time of day u32     series -1: there is no next
  *   samples  a message of remote_write, compressed
  * </pre>
@@ -69,6 +68,9 @@ public final class SampleReplication {
     private long number;
     private long savedAt;
     private boolean isFetching;
+
+    /** The last time at which the disk refused samples. */
+    private long fullAt;
 
     /** The last time at which this node was stopped, paused or cut off from all others. */
     private volatile long awayAt;
@@ -226,6 +228,9 @@ public final class SampleReplication {
             awayAt = now;
         }
         turnedAt = now;
+        if (stores.room().refusal().isPresent()) {
+            fullAt = now;
+        }
         if (!reachesMajority() && !holding.nodes().isLeading()) {
             isolation.extend(now);
         }
@@ -234,7 +239,8 @@ public final class SampleReplication {
             Sink state = new Sink(HEAD_BYTES).u8(STATE).u8(holding.hasAll() ? 1 : 0);
             state.u64(of(node, PeerSamples::completeStart));
             state.u8(holding.isHolder() && holding.isPartial() ? 1 : 0);
-            state.u64(Math.max(awayAt, isolation.endMillis()));
+            // A duration does not depend on the difference between two clocks.
+            state.u64(now - Math.max(Math.max(awayAt, fullAt), isolation.endMillis()));
             link.send(node, List.of(state.toBytes()));
         }
         holding.turn(this, stores);
@@ -296,7 +302,8 @@ public final class SampleReplication {
     private void reported(String node, Source in) throws IOException {
         tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
         if (holding.nodes().holds(node) && reachesMajority()) {
-            isolation.reported(in.remaining() > 0 ? in.u64() : Long.MAX_VALUE, clock.getAsLong());
+            long now = clock.getAsLong();
+            isolation.reported(in.remaining() > 0 ? now - in.u64() : now, now);
             retract();
         }
     }
@@ -307,15 +314,9 @@ public final class SampleReplication {
         if (from.isEmpty()) {
             return;
         }
+        Runnable refetch = () -> holders().forEach(node -> tell(node, one -> one.retracted(from.get())));
         for (int tenant : stores.tenants()) {
-            StoreCatchUp store = stores.of(tenant).catchUp();
-            if (store.hasDerived()) {
-                try {
-                    store.retract(from.get());
-                } finally {
-                    holders().forEach(node -> tell(node, one -> one.retracted(from.get())));
-                }
-            }
+            stores.of(tenant).catchUp().retract(from.get(), refetch);
         }
     }
 

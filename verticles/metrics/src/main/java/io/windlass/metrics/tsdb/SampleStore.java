@@ -42,6 +42,7 @@ public final class SampleStore implements SampleSource, Closeable {
     private final Compactor keeping;
     private final StoreReader reader;
     private final StoreCatchUp catchUp;
+    private final DerivedSeries derived = new DerivedSeries();
     private volatile Consumer<SampleBatch> hearer = batch -> {};
     private long cleanedOn;
 
@@ -150,7 +151,7 @@ public final class SampleStore implements SampleSource, Closeable {
                 return new SampleBatch.Outcome(batch.size(), 0, 0, batch.refused());
             }
             long now = clock.getAsLong();
-            return append(batch, now - retention().millis(), now + FUTURE_MILLIS);
+            return append(batch, now - retention().millis(), now + FUTURE_MILLIS, false);
         } finally {
             hearer.accept(batch);
         }
@@ -158,10 +159,10 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** Adds samples that another node has admitted, whatever their age, without the listener. */
     public SampleBatch.Outcome addCopies(SampleBatch batch) {
-        return append(batch, 0, Long.MAX_VALUE);
+        return append(batch, 0, Long.MAX_VALUE, true);
     }
 
-    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest) {
+    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest, boolean isCopy) {
         long now = clock.getAsLong();
         long rawFrom = firstRawDay() * BlockName.DAY_MILLIS;
         boolean isOwn = batch.isOwn();
@@ -187,8 +188,8 @@ public final class SampleStore implements SampleSource, Closeable {
                     refused++;
                 } else if (head.add(series.get(), time, value, isOwn)) {
                     batch.add(series.get(), time, value, isLate);
-                    if (batch.isDerived(i)) {
-                        catchUp.noteDerived(series.get());
+                    if (!isCopy) {
+                        derived.note(series.get(), batch.isDerived(i));
                     }
                 }
             }
@@ -305,6 +306,12 @@ public final class SampleStore implements SampleSource, Closeable {
             selected.forEach(one -> series.set(one.id));
         }
         erase(new Erasure(series, fromMillis, toMillis));
+    }
+
+    BitSet takeDerived() {
+        synchronized (lock) {
+            return derived.take();
+        }
     }
 
     void erase(Erasure erasure) throws IOException {

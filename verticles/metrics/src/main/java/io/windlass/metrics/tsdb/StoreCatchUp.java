@@ -38,9 +38,6 @@ public final class StoreCatchUp {
     private final StoreHead head;
     private final SampleRoom room;
 
-    /** The ids of the series with {@link SampleBatch#derived} samples since the last retraction. Guards itself. */
-    private final BitSet derived = new BitSet();
-
     StoreCatchUp(
             Path directory,
             SampleStore store,
@@ -66,27 +63,20 @@ public final class StoreCatchUp {
                 asked.atMillis(), asked.selector(), asked.fromMillis(), Math.min(newest, asked.toMillis())))));
     }
 
-    void noteDerived(StoredSeries series) {
-        synchronized (derived) {
-            derived.set(series.id);
+    /**
+     * Deletes the derived series from a time on. It leaves no tombstone, so they can be fetched again.
+     *
+     * @param refetch runs if samples may have been deleted, also after a failure
+     */
+    public synchronized void retract(long fromMillis, Runnable refetch) throws IOException {
+        BitSet series = store.takeDerived();
+        if (!series.isEmpty()) {
+            try {
+                store.erase(new BlockMerge.Erasure(series, fromMillis, Long.MAX_VALUE));
+            } finally {
+                refetch.run();
+            }
         }
-    }
-
-    /** Whether there is anything to {@link #retract}. */
-    public boolean hasDerived() {
-        synchronized (derived) {
-            return !derived.isEmpty();
-        }
-    }
-
-    /** Deletes the derived series from a time on. It leaves no tombstone, so they can be fetched again. */
-    public synchronized void retract(long fromMillis) throws IOException {
-        BitSet series = new BitSet();
-        synchronized (derived) {
-            series.or(derived);
-            derived.clear();
-        }
-        store.erase(new BlockMerge.Erasure(series, fromMillis, Long.MAX_VALUE));
     }
 
     /** The time of the newest sample in memory of a tombstone's series; empty if the store has no such series. */

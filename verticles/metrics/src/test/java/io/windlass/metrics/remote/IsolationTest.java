@@ -6,6 +6,8 @@ import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -63,7 +65,38 @@ class IsolationTest extends ThreeStores {
     }
 
     @Test
-    void theSamplesOfTheLastRunningNodeStand() throws IOException {
+    void aSeriesThatAClientWritesIsNotRetractedAlthoughTheNodeHasOnceDerivedIt() throws IOException {
+        startAll();
+        derive("a", LOAD, now, 1);
+        pass(60);
+        cutOff = "a";
+        add("a", 0, "near", now);
+        pass(30);
+        cutOff = "";
+        pass(20);
+
+        for (String name : NAMES) {
+            assertEquals(2, count(name, 0), name);
+        }
+    }
+
+    @Test
+    void aMajorityWithFullDisksOverrulesNothing() throws IOException {
+        startAll();
+        cutOff = "a";
+        full = List.of("b", "c");
+        scrape("a", 60);
+        full = List.of();
+        cutOff = "";
+        pass(20);
+
+        assertAllHave(UP);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "45000", "-45000"})
+    void theSamplesOfTheLastRunningNodeStandWhateverItsClock(long ahead) throws IOException {
+        aheadMillis = Map.of("a", ahead);
         startAll();
         scrape("a", 20);
         stop("b");

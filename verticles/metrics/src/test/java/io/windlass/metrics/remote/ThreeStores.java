@@ -2,12 +2,14 @@ package io.windlass.metrics.remote;
 
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +46,8 @@ abstract class ThreeStores {
     Predicate<Sent> isLost = message -> false;
     String cutOff = "";
     Optional<String> leader = Optional.empty();
+    List<String> full = List.of();
+    Map<String, Long> aheadMillis = Map.of();
     double loss;
     long now = START;
 
@@ -59,8 +64,10 @@ abstract class ThreeStores {
                     NAMES.stream().filter(one -> !one.equals(name)).toList();
             holding = new SampleHolding(
                     new ClusterPeers(name, others, ReplicaLink.NONE, PeerCalls.NONE, () -> leader, () -> placed), own);
-            stores = new SampleStores(own, 100, () -> now);
-            copies = new SampleReplication(new Wire(name), holding, stores, () -> now);
+            LongSupplier clock = () -> now + aheadMillis.getOrDefault(name, 0L);
+            SampleRoom room = new SampleRoom(PartMemory.alone("series", Long.MAX_VALUE), () -> !full.contains(name));
+            stores = new SampleStores(own, 100, clock, room);
+            copies = new SampleReplication(new Wire(name), holding, stores, clock);
             copies.begin();
         }
     }
