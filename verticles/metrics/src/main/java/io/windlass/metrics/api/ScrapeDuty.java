@@ -93,6 +93,9 @@ public final class ScrapeDuty {
 
     /** Reads have a loop of their own, since they wait when a majority is missing. */
     public void start() {
+        scrapes.skipWhile(() -> outside.isEmpty()
+                && !nodes.isLeaderless()
+                && !log.entries().duty().isActing());
         repeat(this::readAll);
         repeat(this::assign);
     }

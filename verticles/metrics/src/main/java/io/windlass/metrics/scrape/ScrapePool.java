@@ -60,7 +60,8 @@ public final class ScrapePool {
             Discovery discovery,
             Semaphore places,
             Supplier<TargetShare> share,
-            BooleanSupplier isCutOff) {}
+            BooleanSupplier isCutOff,
+            BooleanSupplier isReplaced) {}
 
     /**
      * The targets of a job.
@@ -260,7 +261,8 @@ public final class ScrapePool {
             if (scrapers.containsKey(identity)) {
                 scrapers.get(identity).change(target);
             } else if (shared.places().tryAcquire()) {
-                Scraper scraper = new Scraper(shared.around(), target, this::page, shared.isCutOff());
+                Scraper scraper =
+                        new Scraper(shared.around(), target, this::page, shared.isCutOff(), shared.isReplaced());
                 scrapers.put(identity, scraper);
                 scraper.start();
             } else {

@@ -38,6 +38,7 @@ public final class Scraper {
     private final Fetch fetch;
     private final Scrape scrape;
     private final BooleanSupplier isCutOff;
+    private final BooleanSupplier isReplaced;
     private Future<Void> running = Future.succeededFuture();
     private volatile boolean isStopped;
     private long timer = -1;
@@ -77,7 +78,8 @@ public final class Scraper {
         }
     }
 
-    Scraper(Surroundings around, Target target, Fetch fetch, BooleanSupplier isCutOff) {
+    Scraper(Surroundings around, Target target, Fetch fetch, BooleanSupplier isCutOff, BooleanSupplier isReplaced) {
+        this.isReplaced = isReplaced;
         this.isCutOff = isCutOff;
         this.around = around;
         this.fetch = fetch;
@@ -167,6 +169,10 @@ public final class Scraper {
     }
 
     private void scrape(long due) {
+        if (isReplaced.getAsBoolean()) {
+            waitForNext();
+            return;
+        }
         long now = around.clock().getAsLong();
         long start = Math.abs(now - due) <= LATE_MILLIS ? due : now;
         Arrival arrival = around.stores().room().arrival(target().tenant());

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +26,20 @@ public final class Scrapes {
     private final List<Scraper> own = new CopyOnWriteArrayList<>();
     private volatile TargetShare share = TargetShare.ALL;
     private volatile boolean isCutOff;
+    private volatile BooleanSupplier isReplaced = () -> false;
 
     /** Starts without targets; each of up to {@code targetsMax} takes a socket. */
     public Scrapes(Scraper.Surroundings around, ScrapeClient client, DnsDiscovery dns, int targetsMax) {
         this.targetsMax = targetsMax;
         Discovery discovery = new Discovery(around, client, dns);
         this.shared = new ScrapePool.Shared(
-                around, client, discovery, new Semaphore(targetsMax), () -> share, () -> isCutOff);
+                around,
+                client,
+                discovery,
+                new Semaphore(targetsMax),
+                () -> share,
+                () -> isCutOff,
+                () -> isReplaced.getAsBoolean());
     }
 
     /** The reason why {@code tenant} may not name the files that {@code job} has. */
@@ -54,7 +62,7 @@ public final class Scrapes {
 
     /** Scrapes a target that no job has, until the node stops. */
     public void always(Target target, Scraper.Fetch fetch) {
-        Scraper scraper = new Scraper(shared.around(), target, fetch, () -> false);
+        Scraper scraper = new Scraper(shared.around(), target, fetch, () -> false, () -> false);
         own.add(scraper);
         scraper.start();
     }
@@ -77,6 +85,15 @@ public final class Scrapes {
     /** A node that reaches neither a majority nor the outside store records no target as down. */
     public void cutOff(boolean isNow) {
         isCutOff = isNow;
+    }
+
+    /**
+     * Begins no scrape of a job while another node leads. Both would store their own values at the same timestamp.
+     *
+     * @param isOtherLeading is called on an event loop before each scrape
+     */
+    public void skipWhile(BooleanSupplier isOtherLeading) {
+        isReplaced = isOtherLeading;
     }
 
     /** Another node goes on with all jobs: their series have not ended. */

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -250,6 +251,18 @@ class ScrapesTest {
         request.response().end("a 1\n");
 
         Await.until(() -> stored("a").size() == 1);
+    }
+
+    @Test
+    void aFormerLeaderBeginsNoScrapeUntilItLeadsAgain() throws IOException {
+        AtomicInteger slots = new AtomicInteger();
+        scrapes.skipWhile(() -> slots.incrementAndGet() <= 2);
+        follow(0, "{targets: ['EXPORTER'], interval_seconds: 1}");
+
+        Await.until(() -> stored("up").size() == 1);
+
+        int scraped = stored("up").get(0).size();
+        assertTrue(scraped <= slots.get() - 2);
     }
 
     @Test
