@@ -51,6 +51,9 @@ final class AlertState {
     /** The rules without a recent result, whose alerts are not repeated. Each round finds them anew. */
     final Set<String> unconfirmed = new HashSet<>();
 
+    /** Whether this node sends the notifications of the round without a majority. */
+    boolean isAlone;
+
     /** The texts of jobs that scrape targets. */
     final Map<String, String> scrapes;
 

@@ -111,6 +111,7 @@ final class Deliveries {
         }
 
         boolean round(AlertState board, long now) {
+            board.isAlone = entries.duty().isAlone();
             String url = sender.settings().externalUrl();
             NotificationLog log = new NotificationLog(board);
             Dispatcher dispatcher = new Dispatcher(board, log, sending.keySet(), now, url);

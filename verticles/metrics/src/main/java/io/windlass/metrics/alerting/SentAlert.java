@@ -18,8 +18,12 @@ import java.util.Map;
  *
  * @param key its {@link #identity}
  * @param isConfirmed see {@link AlertState#unconfirmed}
+ * @param isOfLoneNode whether its rule is evaluated by a node that acts alone
  */
-record SentAlert(String key, Alert alert, Labels labels, String generatorUrl, boolean isConfirmed) {
+record SentAlert(
+        String key, Alert alert, Labels labels, String generatorUrl, boolean isConfirmed, boolean isOfLoneNode) {
+    private static final String LONE_WARNING =
+            "Sent by a node without a majority, which may be cut off from its targets.";
 
     /**
      * The alerts of a tenant. Alerts with the same labels are one, which fires if any of them does.
@@ -47,7 +51,12 @@ record SentAlert(String key, Alert alert, Labels labels, String generatorUrl, bo
                         links.getOrDefault(alert.rule(), "ALERTS"), query -> link(externalUrl, query));
             }
             SentAlert sent = new SentAlert(
-                    identity(alert), alert, Labels.of(labels), link, !board.unconfirmed.contains(alert.rule()));
+                    identity(alert),
+                    alert,
+                    Labels.of(labels),
+                    link,
+                    !board.unconfirmed.contains(alert.rule()),
+                    board.isAlone && alert.isOfRule());
             all.merge(sent.labels, sent, (one, other) -> one.outlasts(other) ? one : other);
         });
         return List.copyOf(all.values());
@@ -85,6 +94,16 @@ record SentAlert(String key, Alert alert, Labels labels, String generatorUrl, bo
 
     GroupedAlert grouped() {
         return new GroupedAlert(
-                labels.asMap(), alert.annotations(), firing(), startsAt(), alert.endsAt(), generatorUrl, alert.value());
+                labels.asMap(), annotations(), firing(), startsAt(), alert.endsAt(), generatorUrl, alert.value());
+    }
+
+    /** The warning is no label, so the alert keeps its identity, its route and its silences. */
+    private Map<String, String> annotations() {
+        if (!isOfLoneNode) {
+            return alert.annotations();
+        }
+        Map<String, String> all = new HashMap<>(alert.annotations());
+        all.put(GroupedAlert.WARNING, LONE_WARNING);
+        return all;
     }
 }

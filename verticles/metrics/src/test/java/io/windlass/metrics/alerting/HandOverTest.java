@@ -70,4 +70,26 @@ class HandOverTest extends DeliveryFixture {
         assertEquals(List.of(true, true), List.of(alert.firing(), alert.isAnnounced()));
         assertEquals(1, Set.copyOf(node.events).size());
     }
+
+    @Test
+    void onlyTheNotificationOfALoneNodeWarnsOfItsPartialView() {
+        receiver(
+                "slack_configs: [{api_url: 'http://127.0.0.1:9/'}]\nphone: {to: ['+1001']}\n"
+                        + "alertmanager: {url: 'http://127.0.0.1:9/'}\n" + HOOK,
+                "alertname");
+        fireAlone();
+        List<FakeNode.Request> alone = pass(1);
+        assertEquals(List.of(true, true, true, true), warnings(alone));
+
+        alone.forEach(request -> request.answer(503));
+        node.isLeaderless = false;
+
+        assertEquals(List.of(false, false, false, false), warnings(pass(15)));
+    }
+
+    private static List<Boolean> warnings(List<FakeNode.Request> requests) {
+        return requests.stream()
+                .map(one -> one.call().body().contains("may be cut off"))
+                .toList();
+    }
 }

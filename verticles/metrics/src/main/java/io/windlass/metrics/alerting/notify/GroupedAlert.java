@@ -22,6 +22,9 @@ public record GroupedAlert(
         String generatorUrl,
         String value) {
 
+    /** The annotation in which the node says why the alert may be wrong. */
+    public static final String WARNING = "windlass_warning";
+
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
     private static final int SEPARATOR = 0xff;

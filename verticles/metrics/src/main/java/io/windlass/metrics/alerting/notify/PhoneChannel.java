@@ -35,6 +35,9 @@ record PhoneChannel(String number, long delayMillis) implements Channel {
             String said = alert.annotations().getOrDefault("summary", name);
             text.append(' ').append(Texts.line(said, SUMMARY_CHARS_MAX)).append('.');
         }
+        if (group.alerts().stream().anyMatch(alert -> alert.annotations().containsKey(GroupedAlert.WARNING))) {
+            text.append(" The calling node may be cut off from its targets.");
+        }
         return Draft.one(number, text.toString());
     }
 
