@@ -1,5 +1,16 @@
 package io.windlass.server.it.metrics;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.Function;
+import io.windlass.server.it.harness.Client;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** Queries that VictoriaMetrics by itself answers unlike Prometheus. */
 final class ComparedQueries {
     static final String FIRST_SAMPLE_IS_NO_CHANGE = """
@@ -45,5 +56,33 @@ final class ComparedQueries {
             timestamp(b offset 90s)
             """;
 
+    private static final List<String> SCALARS_AND_STRINGS =
+            List.of("1 + 1", "time()", "scalar(gone)", "1 > bool 2", "'text'");
+    private static final Map<Expression.Type, String> ARGUMENTS = Map.of(
+            Expression.Type.VECTOR,
+            "up{job='shop'}",
+            Expression.Type.MATRIX,
+            "up{job='shop'}[1m]",
+            Expression.Type.SCALAR,
+            "1");
+
     private ComparedQueries() {}
+
+    static void typesAndNamesAreTheSame(Client own, Client outside) {
+        for (String query : SCALARS_AND_STRINGS) {
+            String path = "/api/v1/query?time=1700000000&query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
+            assertEquals(own.get(path).expect(200).json(), outside.get(path).json(), query);
+        }
+        for (Function function : Function.declared()) {
+            if (!function.experimental() && ARGUMENTS.keySet().containsAll(function.arguments())) {
+                String call = function.arguments().stream()
+                        .map(ARGUMENTS::get)
+                        .collect(Collectors.joining(", ", function.name() + "(", ")"));
+                assertEquals(
+                        MetricsIT.ask(own, call).findValues("metric"),
+                        MetricsIT.ask(outside, call).findValues("metric"),
+                        call);
+            }
+        }
+    }
 }

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.edge.access.KeySecret;
-import io.windlass.metrics.promql.syntax.Expression;
-import io.windlass.metrics.promql.syntax.Function;
 import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
@@ -29,7 +27,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -50,15 +47,6 @@ class OutsideStoreIT {
     private static final String RULES = """
             {"name":"shop","interval":"1s","rules":[{"record":"seen","expr":"count(sold)"},
              {"alert":"Sold","expr":"seen > 0"}]}""";
-    private static final List<String> SCALARS_AND_STRINGS =
-            List.of("1 + 1", "time()", "scalar(gone)", "1 > bool 2", "'text'");
-    private static final Map<Expression.Type, String> ARGUMENTS = Map.of(
-            Expression.Type.VECTOR,
-            "up{job='shop'}",
-            Expression.Type.MATRIX,
-            "up{job='shop'}[1m]",
-            Expression.Type.SCALAR,
-            "1");
 
     @TempDir
     private Path directory;
@@ -144,6 +132,7 @@ class OutsideStoreIT {
             aChainOfRulesFiresInItsFirstEvaluation(shop);
             theLabelOfATenantChangesNoAnswer(shop);
             selectorsMatchAsInPrometheus(shop);
+            notANumberIsASampleAndAStaleMarkerIsNone(shop);
             theStoreAnswersWhatOnlyItCan(owner);
         }
     }
@@ -179,6 +168,22 @@ class OutsideStoreIT {
                         1, MetricsIT.ask(node, "count_over_time(odd[100y])").size(), "before 1970"),
                 () -> assertEquals(
                         1, MetricsIT.ask(node, "{__graphite__='od*'}").size(), "Graphite"));
+    }
+
+    private void notANumberIsASampleAndAStaleMarkerIsNone(Client node) {
+        long time = System.currentTimeMillis() - 10_000;
+        String point = "\"gauge\":{\"dataPoints\":[{\"timeUnixNano\":\"%%d000000\",\"asDouble\":%s}]}";
+        List<String> values = List.of("1", "\"NaN\"", "\"NaN\"", "0,\"flags\":1", "2");
+        for (int i = 0; i < values.size(); i++) {
+            send(node, "share", point.formatted(values.get(i)), time + 1_000L * i);
+        }
+        await(node, "share == 2 and min_over_time(share[1h]) == 1");
+
+        List<String> found = new ArrayList<>();
+        MetricsIT.ask(node, "share[1h]")
+                .at("/0/values")
+                .forEach(one -> found.add(one.get(1).asText()));
+        assertEquals(List.of("1", "NaN", "NaN", "2"), found);
     }
 
     private void theStoreAnswersWhatOnlyItCan(Client node) {
@@ -264,7 +269,7 @@ class OutsideStoreIT {
             }
             resetsAndGapsGiveTheSameAnswers(own.client(), outside.client());
             outside.client().get("/api/v1/series?match%5B%5D=fast%7Ble='1'%7D").has("/data/0/le", "1.0");
-            typesAndNamesAreTheSame(own.client(), outside.client());
+            ComparedQueries.typesAndNamesAreTheSame(own.client(), outside.client());
         }
     }
 
@@ -289,24 +294,6 @@ class OutsideStoreIT {
             JsonNode expected = own.get(path).expect(200).json();
             assertFalse(expected.at("/data/result").isEmpty(), query);
             assertEquals(expected, outside.get(path).json(), query);
-        }
-    }
-
-    private static void typesAndNamesAreTheSame(Client own, Client outside) {
-        for (String query : SCALARS_AND_STRINGS) {
-            String path = "/api/v1/query?time=1700000000&query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
-            assertEquals(own.get(path).expect(200).json(), outside.get(path).json(), query);
-        }
-        for (Function function : Function.declared()) {
-            if (!function.experimental() && ARGUMENTS.keySet().containsAll(function.arguments())) {
-                String call = function.arguments().stream()
-                        .map(ARGUMENTS::get)
-                        .collect(Collectors.joining(", ", function.name() + "(", ")"));
-                assertEquals(
-                        MetricsIT.ask(own, call).findValues("metric"),
-                        MetricsIT.ask(outside, call).findValues("metric"),
-                        call);
-            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.BoundSpellings;
 import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ final class RawSamples {
             long millis = Math.max(1, to - Math.max(from, 1) + 1);
             read(new Selector(tenant, range(matchers, millis)), to, budget, series -> {
                 if (matchers.stream().allMatch(matcher -> passes(matcher, series))) {
-                    reader.accept(asStored(tenant, series, from));
+                    reader.accept(asStored(tenant, store.hasOwnDialect() ? withMarkers(series) : series, from));
                 } else {
                     budget.releaseSamples();
                 }
@@ -102,16 +103,30 @@ final class RawSamples {
         }
     }
 
-    /** Some stores include the start of a range. VictoriaMetrics shows a stale marker as NaN. */
+    /** VictoriaMetrics shows a stale marker as NaN. The node sends it a true NaN as two adjacent markers. */
+    private static Series withMarkers(Series shown) {
+        SampleList samples = new SampleList(shown.size());
+        for (int i = 0; i < shown.size(); i++) {
+            long time = shown.time(i);
+            if (!Double.isNaN(shown.value(i))) {
+                samples.add(time, shown.value(i));
+            } else if (i + 1 < shown.size() && shown.time(i + 1) == time + 1 && Double.isNaN(shown.value(i + 1))) {
+                samples.add(time + 1, Double.NaN);
+                i++;
+            } else {
+                samples.add(time, Series.STALE_MARKER);
+            }
+        }
+        return samples.toSeries(shown.labels());
+    }
+
+    /** Some stores include the start of a range. */
     private Series asStored(int tenant, Series series, long from) {
         if (!series.labels().get("vmrange").isEmpty()) {
             throw QueryException.badData("only VictoriaMetrics evaluates buckets with the label vmrange");
         }
         int first = series.size() > 0 && series.time(0) < from ? 1 : 0;
         double[] values = Arrays.copyOfRange(series.values(), first, series.size());
-        if (store.hasOwnDialect()) {
-            Arrays.setAll(values, i -> Double.isNaN(values[i]) ? Series.STALE_MARKER : values[i]);
-        }
         long[] times = Arrays.copyOfRange(series.times(), first, series.size());
         return settings.isLabeled(tenant)
                 ? new Series(series.labels().with(ForwardSettings.TENANT_LABEL, ""), times, values)

@@ -92,14 +92,15 @@ public final class OutgoingSamples {
     private void number(Lane lane, StoredSeries series, long time, double value) {
         Labels labels = relabeling.apply(series.labels);
         if (labels.size() > 0) {
-            begin(lane, labels.equals(series.labels) ? series.key : SeriesKey.of(labels))
-                    .sample(time, isDropped(value) ? Series.STALE_MARKER : value);
+            WriteRequestBuilder writer = begin(lane, labels.equals(series.labels) ? series.key : SeriesKey.of(labels));
+            if (form == HistogramForm.VMRANGE && Double.isNaN(value) && !Series.isStale(value)) {
+                // VictoriaMetrics drops NaN. Two stale markers a millisecond apart stand for it.
+                writer.sample(time - 1, Series.STALE_MARKER);
+                writer.sample(time, Series.STALE_MARKER);
+            } else {
+                writer.sample(time, value);
+            }
         }
-    }
-
-    /** VictoriaMetrics drops NaN, so queries would go on finding the value before it. */
-    private boolean isDropped(double value) {
-        return form == HistogramForm.VMRANGE && Double.isNaN(value);
     }
 
     private void histogram(Lane lane, Series whole) {

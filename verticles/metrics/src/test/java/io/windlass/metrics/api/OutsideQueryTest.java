@@ -96,6 +96,16 @@ class OutsideQueryTest {
     }
 
     @Test
+    void twoAdjacentStaleMarkersAreOneSampleThatIsNotANumber() throws IOException {
+        String values = "[1699999990,'1'],[1699999990.999,'NaN'],[1699999991,'NaN'],[1699999992,'NaN']";
+        body = MATRIX.formatted(SERIES.formatted(0, values.replace('\'', '"')));
+
+        String answer = ask(api::instant, "a[1m]").encode();
+
+        assertTrue(answer.contains("[[1699999990,\"1\"],[1699999991,\"NaN\"]]"), answer);
+    }
+
+    @Test
     void theStoreEvaluatesARequestForWhichOthersLeaveNoMemory() throws IOException {
         assertTrue(ask((asked, samples) -> crowded(), "a").containsKey("warnings"));
     }
