@@ -56,7 +56,7 @@ record RestoreCut(BackupManifest manifest, Map<GroupKind, BackupManifest> shippe
         Cut cut = new RestoreCut(manifest, Map.of(), ProgressBar.onTerminal(System.err)).cut(copy, Optional.empty());
         if (dropped(manifest.sequences(), cut.sequences()) > 0) {
             throw new IOException("this copy of a backup has events whose causes other partitions lack:"
-                    + " empty data.dir, and fill it with windlass restore");
+                    + " move it to another place, and run windlass restore --from that place");
         }
     }
 
