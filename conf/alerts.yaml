@@ -53,7 +53,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} partitions lack a sound replica"
-          description: "windlass status names the node: start it, or repair its disk. Stop no other node meanwhile."
+          description: "windlass status names the node: start it, or repair its disk, and stop no other node meanwhile. If it names none, a node lacks a group that is switched off: set systems=all on all nodes until it is copied."
 
       - alert: WindlassPartitionStopped
         expr: windlass_partition_running == 0

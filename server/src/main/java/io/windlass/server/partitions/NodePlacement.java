@@ -18,6 +18,7 @@ import io.windlass.server.replica.HostedPartition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
 public final class NodePlacement {
     private static final long LOOK_MILLIS = 500;
+
+    /** Nodes that start together find each other within so many looks. */
+    private static final int PATIENT_LOOKS = 20;
 
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
@@ -79,8 +83,8 @@ public final class NodePlacement {
     }
 
     /**
-     * Starts groups, and completes when each has started, has failed, or is switched off on another node. Such a group
-     * may get a leader only once that node has restarted too, and the operator waits for this node first.
+     * Starts groups, and completes when each has started, has failed, or waits for another node that is down or has
+     * switched it off. This node must serve the other groups meanwhile.
      */
     Future<?> awaitGroups(List<PartitionGroup> groups, Function<PartitionGroup, Future<Void>> starter) {
         return Future.all(
@@ -90,8 +94,10 @@ public final class NodePlacement {
     private Future<Void> await(PartitionGroup group, Future<Void> started) {
         Promise<Void> done = Promise.promise();
         started.onComplete(any -> done.tryComplete());
+        AtomicInteger looks = new AtomicInteger();
         long timer = maker.vertx().setPeriodic(LOOK_MILLIS, due -> {
-            if (view().isSwitchedOff(group.first())) {
+            boolean isDown = group.numbers().stream().allMatch(view()::waitsForNode);
+            if (view().isSwitchedOff(group.first()) || (isDown && looks.incrementAndGet() > PATIENT_LOOKS)) {
                 done.tryComplete();
             }
         });

@@ -199,6 +199,26 @@ class PlacementIT {
         }
     }
 
+    @Test
+    @Tag("release")
+    @Tag("moves")
+    void aNodeStartsWhileTheNodesOfAnotherGroupAreDown() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, "peers.replicas=1", "systems=wallet,queue")) {
+            Await.until(() -> nodes.client(1).put("/v1/topics/kept", "{}").status() < 300);
+            int money = nodes.cluster(1).at("/partitions/0/replicas/0").asInt();
+            int queue = nodes.cluster(1).at("/partitions/1/replicas/0").asInt();
+            Await.until(() -> nodes.client(money).get("/v1/topics/kept").status() == 200);
+            nodes.stop(queue);
+            nodes.stop(money);
+
+            nodes.start(money);
+            Await.until(() -> nodes.client(money).get("/health/ready").status() == 200);
+
+            nodes.start(queue);
+            Await.until(() -> nodes.client(money).get("/v1/topics/kept").status() == 200);
+        }
+    }
+
     private static void restart(PlacedNodes nodes, String setting) throws IOException {
         for (int node : List.of(3, 2, 1)) {
             nodes.stop(node);

@@ -199,18 +199,29 @@ public final class ClusterView {
     /** The number of partitions with too few sound replicas. The placement's own group counts only if no other does. */
     public long underReplicated(List<Integer> unplaced, List<String> all) {
         if (!isPlaced()) {
-            return unplaced.stream()
-                    .filter(partition -> !missing(partition, all).isEmpty())
+            return Stream.concat(unplaced.stream(), known().filter(this::isSwitchedOff))
+                    .distinct()
+                    .filter(partition -> !all.stream().allMatch(node -> hasCopy(partition, node)))
                     .count();
         }
         List<Integer> lacking = placement.partitions().entrySet().stream()
                 .filter(one -> replicas(one.getKey()).stream()
-                                .filter(node -> isSwitchedOff(one.getKey()) ? isUp(node) : isSound(one.getKey(), node))
+                                .filter(node -> hasCopy(one.getKey(), node))
                                 .count()
                         < Math.max(placement.replicas(), one.getValue().target().size()))
                 .map(Map.Entry::getKey)
                 .toList();
         return lacking.size() > 1 && lacking.contains(Placement.OWN_GROUP) ? lacking.size() - 1 : lacking.size();
+    }
+
+    /** A replica that is switched off does not run, so its files count. No other node copies them meanwhile. */
+    private boolean hasCopy(int partition, String node) {
+        return isSwitchedOff(partition) ? holders(partition).anyMatch(node::equals) : isSound(partition, node);
+    }
+
+    /** Whether a placed partition has no leader, and one of its nodes is down. */
+    public boolean waitsForNode(int partition) {
+        return leader(partition).isEmpty() && !replicas(partition).stream().allMatch(this::isUp);
     }
 
     /**

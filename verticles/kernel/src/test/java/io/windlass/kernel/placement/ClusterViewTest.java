@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterViewTest {
     private static final List<String> NODES = List.of("a", "b", "c");
+    private static final int QUEUE = 2_001;
 
     private final SortedMap<String, NodeReport> reports = new TreeMap<>();
 
@@ -37,6 +38,29 @@ class ClusterViewTest {
         assertFalse(view().isDown(1));
         report("b", Map.of());
         assertTrue(view().isDown(1));
+    }
+
+    @Test
+    void aPartitionThatIsSwitchedOffIsUnderReplicatedWhileANodeLacksItsFiles() {
+        NODES.forEach(node -> reportSwitchedOff(node));
+        assertEquals(0, view().underReplicated(List.of(), NODES));
+        reportSwitchedOff("a", QUEUE);
+        assertEquals(List.of(1L, 1L), underReplicatedWithoutAndWithPlacement());
+        NODES.forEach(node -> reportSwitchedOff(node, QUEUE));
+        assertEquals(List.of(0L, 0L), underReplicatedWithoutAndWithPlacement());
+    }
+
+    private List<Long> underReplicatedWithoutAndWithPlacement() {
+        var everywhere = new TreeMap<>(Map.of(QUEUE, new Assignment(NODES, NODES, false)));
+        var placed = new ClusterView(new Placement(1, "", 3, new TreeMap<>(), everywhere), reports);
+        return List.of(view().underReplicated(List.of(), NODES), placed.underReplicated(List.of(), NODES));
+    }
+
+    private void reportSwitchedOff(String node, Integer... files) {
+        var settings = new PlacementSettings(node, "", "", "", NODES, 0, 1, List.of(QUEUE));
+        var held = new TreeSet<>(List.of(files));
+        var none = new TreeSet<Integer>();
+        reports.put(node, new NodeReport(settings, 5, "", 0, held, none, new TreeMap<>(), held, none, false, none));
     }
 
     private ClusterView view() {
