@@ -4,9 +4,6 @@ import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
-import io.windlass.features.friends.state.Precision;
-import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
@@ -17,25 +14,6 @@ import java.util.Optional;
 /** The commands and events of the expiries that each side of a friendship has. */
 final class Expiry {
     private Expiry() {}
-
-    /** Shares until a time with the present precision. A hidden user has none, and the node does not guess one. */
-    @Message(value = 0x0422, format = 5)
-    record ShareUntil(Relate share) implements FriendsCommand {
-        @Override
-        public Growth growth(Friends decided) {
-            return share.growth(decided);
-        }
-
-        @Override
-        public Outcome<Friends> decide(Friends state, Moment moment) {
-            return share.terms().wish().shown(state, moment) == Precision.OFF
-                    ? Outcome.answered(new Malformed(
-                            FieldType.INVALID_FIELD,
-                            "precision",
-                            "the user's sharing is off or has expired: send precision together with expires_at"))
-                    : share.decide(state, moment);
-        }
-    }
 
     /** A user has set an expiry; the change of the friendship follows in the same frame. */
     @Message(value = 0x0489, format = 3)

@@ -19,7 +19,6 @@ sealed interface FriendsCommand extends RecordCommand<Friends>
                 ForgetErasure,
                 Expiry.CopyExpiries,
                 Expiry.ExpireSharing,
-                Expiry.ShareUntil,
                 UserDeletion.UnfriendAll,
                 UserDeletion.DeleteUser,
                 UserDeletion.ForgetDeletion {}

@@ -149,14 +149,12 @@ final class FriendsEndpoints {
             Relate.Move move, FriendRequest read, Request request, boolean keepsEnd) {
         // The PUT of a key speaks for both users; a token is in the hands of one of them.
         boolean isForBoth = move == Relate.Move.PUT && request.principal().kind() != Principal.Kind.TOKEN;
-        boolean sharesUntil = move == Relate.Move.SHARE && read.precision.isEmpty() && read.expiresAtNanos.isPresent();
         return read.users.intent((pair, isByFirst) -> {
             Share terms = new Share(
                     new Befriend(pair, isByFirst, read.precision, read.expiresAtNanos.orElse(Long.MAX_VALUE)),
                     keepsEnd,
                     isForBoth);
-            Relate step = new Relate(move, terms);
-            return sharesUntil && request.writes(5) ? new Expiry.ShareUntil(step) : step;
+            return new Relate(move, terms);
         });
     }
 }

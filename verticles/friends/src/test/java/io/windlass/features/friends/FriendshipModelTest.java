@@ -1,7 +1,6 @@
 package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.friends.state.FriendCount;
@@ -9,7 +8,6 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -179,15 +177,15 @@ class FriendshipModelTest {
     }
 
     @Test
-    void aHiddenUserWhoSharesUntilSomeTimeMustChooseAPrecision() {
+    void aHiddenUserCanSetTheExpiryBeforeThePrecision() {
         String share = "POST" + FRIEND + "/share";
         String end = Timestamps.format(now + HOUR);
         group.call("PUT" + FRIEND, "user_id", "ann", "friend_id", "ben", "precision", "off");
 
         Answer hidden = group.call(share, "user_id", "ann", "friend_id", "ben", "expires_at", end);
-        Answer shown = group.call(share, "user_id", "ben", "friend_id", "ann", "expires_at", end);
+        assertEquals("off " + end, members(hidden));
 
-        assertEquals("precision", assertInstanceOf(Malformed.class, hidden).field());
+        Answer shown = group.call(share, "user_id", "ann", "friend_id", "ben", "precision", "exact");
         assertEquals("exact " + end, members(shown));
     }
 
