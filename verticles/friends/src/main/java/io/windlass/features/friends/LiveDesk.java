@@ -226,7 +226,9 @@ final class LiveDesk implements SignalDesk {
             LiveSession session = due.remove();
             session.leaveQueue();
             session.invitations().ifPresent(InvitationNews::push);
-            if (session.isDue(nowNanos, rules.pauseNanos())) {
+            // A connection hears of a late partition's friends afterwards, but a query has only one answer.
+            boolean isIncomplete = session.isAwaiting() && questions.containsKey(session);
+            if (!isIncomplete && session.isDue(nowNanos, rules.pauseNanos())) {
                 session.push(nowNanos);
             } else if (session.hasNews() && session.beginToWait()) {
                 waiting.add(session);

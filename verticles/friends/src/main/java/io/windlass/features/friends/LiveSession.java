@@ -264,6 +264,11 @@ final class LiveSession {
         return awaited.isEmpty() || nowNanos >= snapshotNanos;
     }
 
+    /** Whether a partition has not replied to the subscription yet. */
+    boolean isAwaiting() {
+        return !awaited.isEmpty();
+    }
+
     /** Reports that no leader has confirmed a location, unless the client has stopped reading. */
     void tellLost(Sighting own) {
         if (client.isReady()) {

@@ -1,11 +1,13 @@
 package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.friends.state.Precision;
 import io.windlass.features.friends.state.Sighting;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,23 @@ class LiveFriendsTest {
         move(1, bens, 0, 100);
         assertEquals(List.of("snapshot", "moved ben 500", "moved ben 500", "left ben far", "moved ben 100"), anna.told);
         assertEquals(Map.of("anna", 1_000L), ben.screen);
+    }
+
+    @Test
+    void aQueryFailsRatherThanOmitTheFriendsOfAPartitionWithoutALeader() {
+        move(0, open(0, "anna", anna), 0, 0);
+        town.leaderless.add((town.home("anna") + 1) % 3);
+        List<Answer> results = new ArrayList<>();
+
+        town.desks.get(0).ask(0, "anna", RADIUS, town.nowNanos, results::add);
+        town.pass(6_000);
+        assertInstanceOf(Unavailable.class, results.get(0));
+
+        town.desks.get(0).ask(0, "anna", RADIUS, town.nowNanos, results::add);
+        town.pass(1_500);
+        town.leaderless.clear();
+        town.pass(4_000);
+        assertInstanceOf(Answer.Accepted.class, results.get(1));
     }
 
     @Test

@@ -18,10 +18,12 @@ import io.windlass.kernel.spi.locations.Positions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -37,6 +39,7 @@ final class Town {
     final List<KnownCircles> circles = new ArrayList<>();
     final List<LiveDesk> desks = new ArrayList<>();
     BooleanSupplier isLost = () -> false;
+    final Set<Integer> leaderless = new HashSet<>();
     long nowNanos = TimeUnit.DAYS.toNanos(20_000);
 
     final PartMemory memory = new PartMemory(
@@ -75,7 +78,11 @@ final class Town {
         lines.add(new DeskLines(
                 circles.size(),
                 1,
-                (partition, batch) -> send(() -> views.get(partition).take(address, batch, nowNanos)),
+                (partition, batch) -> {
+                    if (!leaderless.contains(partition)) {
+                        send(() -> views.get(partition).take(address, batch, nowNanos));
+                    }
+                },
                 out -> {
                     LiveDesk desk = new LiveDesk(circles.size(), () -> 0, rules, out);
                     desks.add(desk);
@@ -189,7 +196,7 @@ final class Town {
                 to.timeNanos());
     }
 
-    private int home(String user) {
+    int home(String user) {
         return Slots.partitionIndex(Slots.of(0, user), circles.size());
     }
 
