@@ -156,8 +156,6 @@ class PhoneAppIT {
         send(ben, "POST /v1/businesses", PLACE.replace("{", "{'business_id':'" + id + "',"), 403);
         send(ben, "POST /v1/businesses/batch", "{'businesses':[" + PLACE + "]}", 403);
         ben.delete(cafe).expect(403);
-        ann.delete(cafe).expect(403);
-        send(server, "PUT " + cafe, PLACE, 200);
         ann.delete(cafe + "?if_match=old").expect(412);
         ann.delete(cafe).expect(200);
         ann.delete(cafe).expect(404);
@@ -213,7 +211,7 @@ class PhoneAppIT {
                         .filter(EndUserIT.export(server, "/v1/users/ann")::contains)
                         .toList());
         ben.get(cafe).expect(404);
-        ben.get(bar).has("/metadata/rating", "1");
+        ben.get(bar).expect(404);
         server.get("/v1/users/ann/access").has("/rate", "500");
     }
 

@@ -86,10 +86,6 @@ final class Businesses {
         return rows.find(id).map(this::listing);
     }
 
-    List<Metadata.Entry> rating(Business.Id id) {
-        return profile(id).orElse(Profile.NONE).rating();
-    }
-
     Listing listing(Business business) {
         return new Listing(business, profile(business.id()).orElse(Profile.NONE));
     }

@@ -78,7 +78,7 @@ sealed interface OwnerCommand extends RecordCommand<Businesses>, Edit<Businesses
         }
     }
 
-    /** Removes a business if the user owns it. A rated one stays, since its owner could add it again unrated. */
+    /** Removes a business if the user owns it. */
     @Message(value = 0x0519, format = 5)
     record RemoveAsOwner(String user, Business.Id id, Optional<Integer> limit) implements OwnerCommand, FreesSpace {
         @Override
@@ -91,12 +91,8 @@ sealed interface OwnerCommand extends RecordCommand<Businesses>, Edit<Businesses
             if (limitIn(state, id.tenant()) == 0) {
                 return Outcome.answered(NOT_ALLOWED);
             }
-            if (state.rows().contains(id) && !state.owner(id).equals(Optional.of(user))) {
-                return Outcome.answered(OwnerEndpoints.NOT_OWNER);
-            }
-            return !state.rating(id).isEmpty()
-                    ? Outcome.answered(new Malformed(
-                            Malformed.FORBIDDEN, "business_id", "only an API key deletes a business that has a rating"))
+            return state.rows().contains(id) && !state.owner(id).equals(Optional.of(user))
+                    ? Outcome.answered(OwnerEndpoints.NOT_OWNER)
                     : new BusinessCommand.RemoveBusiness(id).decide(state, moment);
         }
     }

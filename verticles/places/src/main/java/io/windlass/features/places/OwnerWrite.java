@@ -43,7 +43,7 @@ record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
         return new Ownership.PutAsOwner(user.userId(), whole);
     }
 
-    /** Removes a business whatever the tenant allows, unless it has a rating or is no longer the user's. */
+    /** Removes a business whatever the tenant allows, unless it is no longer the user's. */
     static Plan.Step<Businesses, Answer> takeBack(EndUser user, String businessId) {
         Business.Id id = new Business.Id(user.tenant(), businessId);
         return Plan.submit(

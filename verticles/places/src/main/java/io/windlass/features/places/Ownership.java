@@ -89,7 +89,10 @@ record Ownership(
 
         /** An owner may repeat the rating in the metadata or leave it out, but not change it. */
         Outcome<Businesses> keepingRating(Businesses state, Moment moment) {
-            List<Metadata.Entry> rating = state.rating(put.id());
+            List<Metadata.Entry> rating = state.find(put.id())
+                    .map(Listing::profile)
+                    .orElse(Profile.NONE)
+                    .rating();
             Profile wish = put.profile();
             if (!rating.containsAll(wish.rating())) {
                 return Outcome.answered(new Malformed(
