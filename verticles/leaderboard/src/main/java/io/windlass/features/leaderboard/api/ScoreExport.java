@@ -1,10 +1,11 @@
-package io.windlass.features.leaderboard.core;
-
-import static io.windlass.features.leaderboard.core.DraftRanking.search;
+package io.windlass.features.leaderboard.api;
 
 import io.windlass.features.leaderboard.archive.RankKey;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Standings;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.feature.ExportedFeature.NoticePage;
 import io.windlass.kernel.rule.Notice;
@@ -51,9 +52,7 @@ public record ScoreExport(Leaderboards state, long leaderboard, int ordinal, Opt
             return new NoticePage(List.of(), Optional.of(this));
         }
         Standings ranks = state.standings(board);
-        int first = season == ordinal && after.isPresent()
-                ? search(ranks.size(board), place -> ranks.keyAt(board, place).compareTo(after.get()) <= 0)
-                : 0;
+        int first = season == ordinal && after.isPresent() ? ranks.placeAfter(board, after.get()) : 0;
         String id = state.idOf(board);
         List<Notice> notices = ranks.read(board, first, PAGE).stream()
                 .map(entry -> LeaderboardDocuments.notice(

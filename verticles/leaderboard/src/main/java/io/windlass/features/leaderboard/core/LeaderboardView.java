@@ -374,9 +374,7 @@ public final class LeaderboardView implements RowFollower, Standings {
     /** Up to {@code limit} scores of a season in their order, behind a key that need not exist any more. */
     public List<Score> after(long season, Optional<RankKey> last, int limit) {
         Leaderboard board = DropEmptyKeys.EMPTY.in(season, Leaderboard.NEVER);
-        int from = last.map(key ->
-                        DraftRanking.search(size(board), at -> keyAt(board, at).compareTo(key) <= 0))
-                .orElse(0);
+        int from = last.map(key -> placeAfter(board, key)).orElse(0);
         List<Score> rows = new ArrayList<>();
         ranking(season).read(Tie.FIRST, from, limit, (rank, row) -> rows.add(Score.at(scores, row)));
         return rows;

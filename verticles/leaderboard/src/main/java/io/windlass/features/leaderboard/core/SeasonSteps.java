@@ -103,11 +103,7 @@ record SeasonSteps(Leaderboards state, SeasonArchive archive, SortedRecords<Grac
         } else {
             int from = season.length() == 0
                     ? 0
-                    : DraftRanking.search(
-                            view.size(board),
-                            place -> view.keyAt(board, place)
-                                            .compareTo(season.last().key())
-                                    <= 0);
+                    : view.placeAfter(board, season.last().key());
             for (; members.isEmpty() && from < view.size(board); from += limit) {
                 view.members(season.season(), from, limit).forEach(unlessRestored);
             }

@@ -23,6 +23,12 @@ public interface Standings {
     /** The key of the member at a place. */
     RankKey keyAt(Leaderboard leaderboard, int place);
 
+    /** The first place whose member ranks behind {@code key}. */
+    default int placeAfter(Leaderboard leaderboard, RankKey key) {
+        return DraftRanking.search(
+                size(leaderboard), place -> keyAt(leaderboard, place).compareTo(key) <= 0);
+    }
+
     /** Counts the members with better points, and with equal ones if {@code withTies}. */
     int ahead(Leaderboard leaderboard, Points points, boolean withTies);
 
