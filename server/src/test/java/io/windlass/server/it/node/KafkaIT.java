@@ -117,6 +117,18 @@ class KafkaIT {
                     "{\"tenant\":0,\"user\":\"ann\",\"latitude\":37.5,\"longitude\":127,"
                             + "\"time\":\"2026-01-01T09:00:00.000000000Z\",\"accuracy_m\":0}",
                     record.value());
+
+            // The producer gives up on a record after ten seconds, but the node must not.
+            int logged = node.stderr().length();
+            kafka.kill();
+            node.client()
+                    .post("/v1/locations", "{\"locations\":[{\"user\":\"ben\",\"latitude\":1,\"longitude\":2}]}")
+                    .expect(200);
+            Await.untilAsserted(() -> assertTrue(node.stderr().substring(logged).contains("locations are buffered")));
+            assertTrue(node.client().get("/metrics").body().contains("locations_total{result=\"unsent\"} 0"));
+            kafka.start();
+            Await.untilAsserted(() -> assertTrue(kafka.read("locations", 2).stream()
+                    .anyMatch(one -> one.key().equals("ben"))));
         }
     }
 

@@ -17,7 +17,7 @@ public final class TrailMeters {
         counter("unsent", unsent, registry);
     }
 
-    /** Counts a step that Kafka has not confirmed. */
+    /** Counts a step that has found the queue for Kafka full. */
     public void unsent() {
         unsent.increment();
     }

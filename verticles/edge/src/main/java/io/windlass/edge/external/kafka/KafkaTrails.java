@@ -10,21 +10,24 @@ import io.windlass.base.wire.Timestamps;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.spi.locations.Trails;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Also publishes each step to a topic, keyed by the subject's name. Delivery is at most once: a
- * crash loses the queued steps, and during a long Kafka outage new steps are dropped and counted.
+ * Also publishes each step to a topic, keyed by the subject's name. A step stays queued until Kafka
+ * confirms it, so it may arrive twice. A crash loses the queue, and a full queue drops and counts new steps.
  */
 public final class KafkaTrails implements Trails {
     private static final long PERIOD_MILLIS = 200;
     private static final int WAITING_MAX = 100_000;
+    private static final int BATCH_SIZE = 10_000;
     private static final int DEGREE_PLACES = 7;
 
     private final Vertx vertx;
@@ -101,28 +104,41 @@ public final class KafkaTrails implements Trails {
                 .onComplete(done -> vertx.setTimer(PERIOD_MILLIS, timer -> send()));
     }
 
-    /** Throws if no broker can be reached; the callback handles the outcome of each record. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    private void sendAll() {
-        if (waiting.isEmpty()) {
-            return;
+    /** Throws if no broker can be reached. */
+    private void sendAll() throws InterruptedException {
+        boolean isConfirmed = true;
+        while (isConfirmed && !waiting.isEmpty()) {
+            if (producer.isEmpty()) {
+                KafkaProducer<String, String> made = KafkaProducer.create(vertx, settings.producer());
+                producer = Optional.of(made.unwrap());
+            }
+            isConfirmed = sendOldest(producer.get());
         }
-        if (producer.isEmpty()) {
-            KafkaProducer<String, String> made = KafkaProducer.create(vertx, settings.producer());
-            producer = Optional.of(made.unwrap());
-        }
-        producer.get().partitionsFor(settings.topic());
-        for (Told told = waiting.poll(); told != null; told = waiting.poll()) {
+    }
 
-            producer.get().send(record(told), (stored, problem) -> {
-                if (problem == null) {
-                    status.succeeded();
-                } else {
-                    status.failed(problem);
-                    onLost.run();
-                }
-            });
+    /** Sends a batch and removes its confirmed steps from the queue; returns whether those were all. */
+    private boolean sendOldest(Producer<String, String> kafka) throws InterruptedException {
+        kafka.partitionsFor(settings.topic());
+        var results = waiting.stream()
+                .limit(BATCH_SIZE)
+                .map(told -> kafka.send(record(told)))
+                .toList();
+        boolean isConfirmed = true;
+        Iterator<Told> sent = waiting.iterator();
+        for (var result : results) {
+            sent.next();
+            try {
+                result.get();
+                sent.remove();
+            } catch (ExecutionException e) {
+                status.failed(e.getCause());
+                isConfirmed = false;
+            }
         }
+        if (isConfirmed) {
+            status.succeeded();
+        }
+        return isConfirmed;
     }
 
     private ProducerRecord<String, String> record(Told told) {
