@@ -28,6 +28,21 @@ final class HoursSpelling {
     private static final Pattern TIMES =
             Pattern.compile("(?i)(?<![0-9:.\\[])" + TIME + " ?- ?" + TIME + "(?![0-9:\\]])");
 
+    private static final String SHORT_DAY = "(?:Mo|Tu|We|Th|Fr|Sa|Su)";
+
+    /** Looks ahead at times, unless they are a break such as {@code 12:00-13:00 off}. */
+    private static final String OPEN_TIMES = "(?=" + TIME + " ?-)(?![0-9apm:., -]*(?:off|closed))";
+
+    /** The grammar would read {@code Mo-Fr, 09:00-17:00} as two rules, of which the first lasts all day. */
+    private static final Pattern DAYS_APART =
+            Pattern.compile("(?i)(?<=\\b" + SHORT_DAY + ") *[,\\r\\n]\\s*(?:" + OPEN_TIMES + "|(?=closed))");
+
+    /** Days in a line of their own may last all day, or share the times of the next line. */
+    private static final Pattern DAYS_IN_LINES = Pattern.compile("\\b" + SHORT_DAY + " *[\\r\\n]\\s*" + SHORT_DAY);
+
+    /** Maps write the second range of a day in a line of its own. */
+    private static final Pattern TIMES_APART = Pattern.compile("(?i)(?<=[0-9m.]) ?[\\r\\n]\\s*" + OPEN_TIMES);
+
     private static final Pattern BEFORE_DATES =
             Pattern.compile("(?i)(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|week)[a-z]*");
 
@@ -63,14 +78,18 @@ final class HoursSpelling {
     /** The text for the parser; empty if it can be read in two ways, as {@code 9-5} can. */
     static Optional<String> of(String text) {
         String plain = DASH.matcher(SPACE.matcher(text).replaceAll(" ")).replaceAll("-");
-        String rules = NEXT_RULE.matcher(plain).replaceAll(";").strip();
+        String whole = WHOLE_DAY.matcher(plain).replaceAll("00:00-24:00");
+        String named = WEEKDAY.matcher(whole).replaceAll(HoursSpelling::weekday);
+        String joined =
+                TIMES_APART.matcher(DAYS_APART.matcher(named).replaceAll(" ")).replaceAll(",");
+        String rules = NEXT_RULE.matcher(joined).replaceAll(";").strip();
         int start = rules.startsWith(";") ? 1 : 0;
         int end = Math.max(start, rules.length() - (rules.endsWith(";") ? 1 : 0));
-        String whole = WHOLE_DAY.matcher(rules.substring(start, end)).replaceAll("00:00-24:00");
-        String days = WEEKDAY.matcher(whole).replaceAll(HoursSpelling::weekday);
+        String days = rules.substring(start, end);
         HoursSpelling spelling = new HoursSpelling();
         String times = TIMES.matcher(days).replaceAll(range -> spelling.times(range, days));
         return spelling.isUnclear
+                        || DAYS_IN_LINES.matcher(named).find()
                         || (spelling.needs24Hours && !spelling.shows24Hours)
                         || (spelling.needsEarlyHours && !spelling.showsEarlyHours)
                 ? Optional.empty()

@@ -80,6 +80,8 @@ final class OpeningHours {
                 .flatMap(OpeningHours::parse)
                 .filter(rules -> rules.stream().allMatch(OpeningHours::isUnderstood))
                 .filter(rules -> !rules.stream().allMatch(OpeningHours::isOnlyAnException))
+                .filter(rules -> rules.stream().noneMatch(OpeningHours::lacksTimes)
+                        || rules.stream().noneMatch(OpeningHours::lacksDays))
                 .map(rules -> new OpeningHours(rules, place))
                 .filter(hours -> hours.holidays.size() <= HOLIDAY_KINDS_MAX);
     }
@@ -110,6 +112,15 @@ final class OpeningHours {
     /** {@code Su off} alone says nothing about the other days. */
     private static boolean isOnlyAnException(Rule rule) {
         return meaning(rule) == Opening.CLOSED && (RuleDays.areNamed(rule) || rule.getTimes() != null);
+    }
+
+    /** Days alone mean all day, but beside a rule without days they are half of it, as in {@code 9am-5pm, Mon-Fri}. */
+    private static boolean lacksTimes(Rule rule) {
+        return RuleDays.areNamed(rule) && rule.getTimes() == null && rule.getModifier() == null;
+    }
+
+    private static boolean lacksDays(Rule rule) {
+        return !RuleDays.areNamed(rule) && !rule.isFallBack() && !rule.isTwentyfourseven() && !isOnlyAnException(rule);
     }
 
     /** The state at a time, as far as it is the same in all {@code zones}. */

@@ -113,6 +113,23 @@ class OpeningHoursTest {
         assertEquals(Opening.UNKNOWN, at(hours, "05T12:00", ZONE, ZONE));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Mon-Fri, 9am-12pm, 2pm-6pm",
+                "Mon-Fri 9am-12pm\n2pm-6pm",
+                "Monday:\r\n09:00-12:00\r\n14:00-18:00\r\nSunday\r\nClosed",
+                "Mo-Fr 09:00-18:00\n12:00-14:00 off",
+                "Mo-Fr; 00:00-09:00,12:00-14:00,18:00-24:00 off"
+            })
+    void timesAfterACommaOrALineBreakBelongToTheDaysBeforeThem(String hours) {
+        assertEquals(
+                List.of("05T10:00", "05T15:00"),
+                Stream.of("05T03:00", "05T10:00", "05T13:00", "05T15:00", "11T10:00", "11T15:00")
+                        .filter(time -> at(hours, time, ZONE, ZONE) != Opening.CLOSED)
+                        .toList());
+    }
+
     /** Epiphany is a holiday in all of Austria, and in parts of Germany. */
     @ParameterizedTest
     @CsvSource(
@@ -201,6 +218,11 @@ class OpeningHoursTest {
                 "Mo 9:00-5:00",
                 "Mo 9.5-17",
                 "Su off",
+                "9am-5pm, Mon-Fri",
+                "9am-5pm\nMon-Fri\n10am-2pm\nSat",
+                "Mo-Fr; 09:00-17:00",
+                "Monday; Closed",
+                "Mon\nTue\n9am-5pm",
                 "Mo 10:00",
                 "Mo 09:00-99:00"
             })
