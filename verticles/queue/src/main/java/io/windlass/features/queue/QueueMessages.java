@@ -214,6 +214,7 @@ final class QueueMessages {
             ReserveMemberId.MemberIdReserved.class,
             StoreAssignment.AssignmentStored.class,
             EvictProducers.ProducersEvicted.class,
+            EvictProducers.ProducersArchived.class,
             CoordinatorEvent.class,
             ParticipantEvent.class,
             OutboxEvent.class,

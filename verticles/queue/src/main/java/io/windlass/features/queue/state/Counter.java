@@ -54,6 +54,9 @@ public record Counter(int kind, long value) {
     /** The number of logs with the added ones, once this log knows of any. */
     static final int ALL_LOGS = 18;
 
+    /** The newest generation of {@link EvictedBatches}. */
+    static final int EVICTION_DAY = 19;
+
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;
 

@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 
 /** The message ids of the topics that have an {@link IdWindow}, which only format 3 gives them. */
 public final class MessageIds {
+    public final EvictedBatches evicted;
+
     private final Topics topics;
     private final Rows<UsedId> used;
     private final Records<Integer, IdWindow> windows;
@@ -27,6 +29,7 @@ public final class MessageIds {
     MessageIds(TableSource source, Topics topics) {
         this.topics = topics;
         this.used = source.rows(UsedId.ROWS);
+        this.evicted = new EvictedBatches(used, topics);
         this.windows = IdWindow.ROWS.in(source);
         this.delivered = topics.sentIds.sortedBy(SentId::topicNumber, row -> row.offset() != SentId.DELAYED);
         this.byDueTime = windows.sortedBy(IdWindow::dueAtNanos);
@@ -151,7 +154,7 @@ public final class MessageIds {
 
     /** The generations in a cut that are still looked up, under the name of their table. */
     static Map<String, Set<Long>> live(Cut cut) {
-        Set<Long> scopes = new HashSet<>();
+        Set<Long> scopes = new HashSet<>(EvictedBatches.live(cut));
         IdWindow.ROWS.forEach(
                 cut, window -> IntStream.range(0, IdWindow.LIVE).forEach(age -> scopes.add(window.scope(age))));
         return Map.of(UsedId.ROWS.name(), scopes);

@@ -46,6 +46,13 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
             return id.isPresent() && state.deliveries.isRevised() ? UsedId.contentOf(batch) : 0;
         }
 
+        /** The offset at which an idempotent producer has stored this batch before. */
+        private Optional<Long> original(Topics state, Topic topic) {
+            return state.producer(topic, partition, batch)
+                    .flatMap(known -> known.find(batch))
+                    .or(() -> state.messageIds.evicted.find(topic.id(), partition, batch));
+        }
+
         private Sent.Put again(long offset) {
             return new Sent.Put(partition, offset, false);
         }
@@ -67,6 +74,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
                     .find(topic)
                     .ifPresent(found -> state.messageIds.need(found, ClaimMessageIds.withClaims(state, found, ids)));
         }
+        parts.forEach(part -> state.messageIds.evicted.need(topic, part.partition, part.batch));
         return 0;
     }
 
@@ -182,8 +190,8 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     private Optional<QueueRejection> producerRefusal(Topics state, Topic found) {
         Part first = parts.get(0);
         return state.producer(found, first.partition, first.batch)
-                .filter(known -> known.find(first.batch).isEmpty())
-                .flatMap(known -> known.refusal(first.batch));
+                .flatMap(known -> known.refusal(first.batch))
+                .filter(refusal -> first.original(state, found).isEmpty());
     }
 
     /** The message that a log has stored under an id. */
@@ -241,9 +249,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
             Optional<Sent.Put> first = part.id
                     .flatMap(this::first)
                     .map(used -> Sent.Put.repeating(used, part.content(state)))
-                    .or(() -> state.producer(topic, part.partition, part.batch)
-                            .flatMap(known -> known.find(part.batch))
-                            .map(part::again));
+                    .or(() -> part.original(state, topic).map(part::again));
             if (first.isPresent()) {
                 return first.get();
             }

@@ -15,10 +15,11 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Forgets rows of idle producers before their time, because memory is short. Rows that have changed meanwhile stay.
+ * Removes rows of idle producers before their time, because memory is short. Rows that have changed meanwhile stay.
  * Sent by the node, possibly more than once.
  */
 @Message(value = 0x0874, format = 4)
@@ -69,6 +70,12 @@ public record EvictProducers(List<Transaction> ids, List<Enlistment> enlistments
     }
 
     @Override
+    public long touch(Topics state) {
+        state.messageIds.evicted.need(producers);
+        return 0;
+    }
+
+    @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         boolean areUnchanged = ids.stream()
                         .allMatch(row -> state.transactions.ids.find(row.id()).equals(Optional.of(row)))
@@ -77,7 +84,26 @@ public record EvictProducers(List<Transaction> ids, List<Enlistment> enlistments
                                 state.transactions.enlistments.find(row.id()).equals(Optional.of(row)))
                 && producers.stream()
                         .allMatch(row -> state.producers.find(row.id()).equals(Optional.of(row)));
-        return areUnchanged ? Outcome.logged(new ProducersEvicted(this)) : UNCHANGED;
+        if (!areUnchanged) {
+            return UNCHANGED;
+        }
+        // Only producers of finished transactions go this early. The margin allows for a clock that was set back.
+        if (producers.stream().allMatch(row -> row.usedAtNanos() + SILENT_NANOS / 2 > moment.timeNanos())) {
+            return Outcome.logged(new ProducersEvicted(this));
+        }
+        return Outcome.preferring(
+                new ProducersArchived(this, state.messageIds.evicted.repeated(producers, moment)),
+                new ProducersEvicted(this));
+    }
+
+    /** Idle producers have left memory, and their latest batches are kept, except the {@code repeated} ones. */
+    @Message(value = 0x08F5, format = 5)
+    public record ProducersArchived(EvictProducers cause, List<Integer> repeated) implements QueueEvent {
+        @Override
+        public void evolve(Topics state, Moment moment) {
+            state.messageIds.evicted.add(cause.producers, Set.copyOf(repeated), moment);
+            new ProducersEvicted(cause).evolve(state, moment);
+        }
     }
 
     /** Idle producers were forgotten. */

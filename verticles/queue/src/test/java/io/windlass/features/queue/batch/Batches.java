@@ -152,6 +152,12 @@ public final class Batches {
                 .putInt(Batch.PRODUCER_SEQUENCE, number));
     }
 
+    /** The same for an idempotent producer without transactions. */
+    public static Batch idempotent(Batch plain, long producer, int number) {
+        return Batch.sealed(
+                transactional(plain, producer, 0, number).copy().putShort(Batch.ATTRIBUTES, (short) plain.codec()));
+    }
+
     /** Whether consumers pass over a batch because it is a marker. */
     public static boolean isControl(Batch batch) {
         return (batch.bytes().getShort(Batch.ATTRIBUTES) & Batch.CONTROL) != 0;

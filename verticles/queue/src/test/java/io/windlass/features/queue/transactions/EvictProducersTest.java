@@ -14,6 +14,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,52 @@ class EvictProducersTest {
 
         assertEquals(List.of(1L, 1L, 1L), rows());
         end(again);
+    }
+
+    @Test
+    void theRepeatedBatchesOfAnEvictedProducerAreNotStoredAgain() {
+        user.put("orders", 1);
+        produce(7, 0, 1);
+        evictAfter(Duration.ofMinutes(6));
+
+        produce(7, 0, 1, 2, 1);
+        produce(8, 0);
+        evictAfter(Duration.ofHours(23));
+        produce(7, 1, 2, 3);
+
+        assertEquals(List.of("7=0", "7=1", "7=2", "8=0", "7=3"), stored());
+        user.checkReplay();
+    }
+
+    @Test
+    void aProducerThatReusesASequenceNumberCanBeEvictedAgain() {
+        user.put("orders", 1);
+        produce(7, 5);
+        evictAfter(Duration.ofMinutes(6));
+        produce(7, 4, 5);
+        evictAfter(Duration.ofMinutes(6));
+
+        produce(7, 4, 5);
+
+        assertEquals(List.of("7=5", "7=4", "7=5"), stored());
+        user.checkReplay();
+    }
+
+    private void produce(long producer, int... numbers) {
+        for (int number : numbers) {
+            var batch = Batches.idempotent(KafkaUser.batch(List.of(producer + "=" + number)), producer, number);
+            assertInstanceOf(Answer.Accepted.class, user.produce(LANE, batch));
+        }
+    }
+
+    private void evictAfter(Duration silence) {
+        user.pass(silence);
+        due(silence.toSeconds(), 0).forEach(log::submit);
+        assertEquals(0, log.decided().producers.count());
+    }
+
+    private List<String> stored() {
+        return List.copyOf(user.read(LANE, 100).values());
     }
 
     private List<Long> rows() {
