@@ -214,8 +214,8 @@ class BillsTest {
         inn.simulate(payment, "refund_fails", "refund_id", ((Map<?, ?>) refunds.get(0)).get("refund_id"));
     }
 
-    private Answer waive(String payment) {
-        return inn.client.call(
+    private void waive(String payment) {
+ inn.ok(
                 "POST /v1/payments/{payment_id}/end-debt", payment, "resolution", "waived", "reason", "a mistake");
     }
 
@@ -243,13 +243,14 @@ class BillsTest {
     }
 
     @Test
-    void noRefundOfAStayIsWaivedDuringADispute() {
+    void aRefundThatIsTakenBackDuringADisputeIsNotSentAgain() {
         String payment = book(1, 3, 1);
         failMistakenRefund(payment);
         inn.simulate(payment, "dispute_opens", "amount", "10.00");
 
-        has(waive(payment), "payment-disputed");
+        waive(payment);
         inn.simulate(payment, "dispute_won");
         has(inn.show(), "'status':'PAID'");
+        assertEquals(19_000, inn.posted("payments:pending:hotel:h1"));
     }
 }

@@ -231,7 +231,7 @@ public final class BillEditor {
 
     /** Takes a statement about a card. */
     void settle(Tender tender, PaymentOutcome outcome, Standing standing) {
-        long revoked = state.rules().revoked(tender.standing(), standing);
+        long revoked = outcome.news() == PaymentOutcome.News.REFUND_REVOKED ? outcome.amount() : 0;
         if (revoked > 0) {
             goodwill = Math.max(0, goodwill - revoked);
             isReleased = false;

@@ -8,7 +8,6 @@ import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.state.StayRules;
 import io.windlass.features.hotel.state.Tax;
 import io.windlass.features.hotel.state.Tender;
-import io.windlass.features.payment.state.PaymentOutcome.Standing;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +69,6 @@ final class ReleasedStayRules extends StayRules {
     @Override
     public LocalDate tonight(Hotel hotel, long nowNanos) {
         return hotel.today(nowNanos);
-    }
-
-    @Override
-    public long revoked(Standing before, Standing after) {
-        return 0;
     }
 
     /** Format 4 has no tax amounts, and marks only refunds as stuck. */

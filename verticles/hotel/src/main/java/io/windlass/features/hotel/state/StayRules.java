@@ -1,7 +1,5 @@
 package io.windlass.features.hotel.state;
 
-import io.windlass.features.payment.state.PaymentOutcome.Phase;
-import io.windlass.features.payment.state.PaymentOutcome.Standing;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -91,13 +89,6 @@ public class StayRules {
     public LocalDate tonight(Hotel hotel, long nowNanos) {
         LocalDateTime now = hotel.time(nowNanos);
         return now.toLocalDate().minusDays(now.toLocalTime().isBefore(END_OF_NIGHT) ? 1 : 0);
-    }
-
-    /** The refunds that the hotel has taken back at the provider between two statements. A dispute only pays debts. */
-    public long revoked(Standing before, Standing after) {
-        boolean isUndisputed =
-                before.phase() == Phase.PAID && after.phase() == Phase.PAID && before.lost() == after.lost();
-        return isUndisputed ? Math.max(0, before.returned() + before.owed() - after.returned() - after.owed()) : 0;
     }
 
     /** The row of a bill. */

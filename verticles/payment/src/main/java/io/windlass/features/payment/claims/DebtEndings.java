@@ -4,7 +4,9 @@ import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.state.Claims;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Orderer;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Purpose;
@@ -50,6 +52,9 @@ public record DebtEndings(Payments state, Payment.Id id, Purpose purpose, Moment
                         allocation::attribute);
         postings().book(before, allocation, purpose);
         postings().add(Claims.NONE, purpose);
+        if (state.orderers.find(id).filter(Orderer::takesStatements).isPresent()) {
+            state.tellLater(id, PaymentOutcome.News.REFUND_REVOKED, amount, /* refundId= */ "", moment);
+        }
     }
 
     /** Counts the debt to the buyer as refunded, and gives its money to the operator. */

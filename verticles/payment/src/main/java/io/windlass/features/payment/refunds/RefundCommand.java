@@ -145,12 +145,6 @@ public sealed interface RefundCommand extends PaymentCommand {
                         : Outcome.answered(state.answer(id, moment));
             }
 
-            // An orderer could not tell the waiver from a further dispute that pays the debt.
-            if (resolution == DebtResolution.WAIVED
-                    && state.orderers.contains(id)
-                    && standing.claims().disputed() > 0) {
-                return Outcome.refused(PaymentRejection.PAYMENT_DISPUTED);
-            }
             boolean isPromised = state.orderers.contains(id) && standing.debts().failedOf(0) > 0;
             return resolution == DebtResolution.WAIVED && (isPromised || !payment.isPaid())
                     ? Outcome.refused(PaymentRejection.DEBT_NOT_WAIVABLE)

@@ -59,7 +59,10 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
         DISPUTED,
         /** The charge was taken back for good. */
         @Code(10)
-        CHARGED_BACK
+        CHARGED_BACK,
+        /** The seller has taken back a refund that it made at the provider. Only the rules of format 5 send it. */
+        @Code(11)
+        REFUND_REVOKED
     }
 
     /** The progress of a charge. */
