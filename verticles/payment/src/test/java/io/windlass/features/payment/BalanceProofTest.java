@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.payment.api.PaymentTotals;
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.reconciliation.RunCommand;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
@@ -212,5 +214,36 @@ class BalanceProofTest {
         fee(shop.node.nowNanos(), 7);
         work(Duration.ofMinutes(5));
         assertHas(shop.call("GET /v1/reconciliations", "limit", "1"), "nightly", AGREES);
+    }
+
+    @Test
+    void everyNightOfALongOutageIsReconciled() {
+        begin();
+        work(Duration.ofDays(40));
+        IntStream.range(0, 4).forEach(turn -> work(Duration.ZERO));
+
+        assertEquals(40, shop.committed().reconciliations.all.count());
+        assertHas(shop.call("GET /v1/reconciliations", "limit", "100"), AGREES);
+    }
+
+    @Test
+    void aLateRunOfAnOldDayAlertsForAWeek() {
+        begin();
+        stripe.enterAt(shop.node.nowNanos(), "other_adjustment", Map.of("amount", 70L));
+        work(Duration.ofDays(10));
+        assertEquals(1, alerts());
+
+        work(Duration.ofDays(8));
+        assertEquals(0, alerts());
+    }
+
+    @Test
+    void theNightsGoOnWhenStripeBeginsAfterADayWithoutARun() {
+        shop.submit(new RunCommand.StartNight(
+                0, new UtcDay(UtcDay.at(shop.node.nowNanos()).number() - 2)));
+        begin();
+        work(Duration.ofDays(1));
+
+        assertHas(shop.call("GET /v1/reconciliations"), "nightly-2027-01-15");
     }
 }

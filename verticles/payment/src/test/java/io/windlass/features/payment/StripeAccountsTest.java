@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Accounts at Stripe that are shared, replaced, or ahead of a backup. */
@@ -244,5 +245,35 @@ class StripeAccountsTest {
                 Psp.STRIPE_TEST.marked("s2"),
                 true));
         shop.assertLogged(ShopEvent.ProviderFirstUsed.class);
+    }
+
+    @Test
+    void allRecentFeesAreOpenedOnceTheAccountTurnsOutToBeShared() {
+        join(shop, 0);
+        for (int first = 0; first < 450; first += 90) {
+            List<Map<String, Object>> fees = IntStream.range(first, first + 90)
+                    .mapToObj(i -> entry("txn_" + i, "fee", -5, Map.of()))
+                    .toList();
+            answerLater("feed", StripeModel.ok(Map.of("data", fees)));
+        }
+        answerLater("feed", page(charge(1, shop.node.nowNanos())));
+        IntStream.range(0, 4).forEach(round -> answerLater("feed", EMPTY));
+        shop.book();
+
+        assertEquals(450, shop.committed().entries.openCount());
+        assertEquals(0, shop.node.posted("costs:USD"));
+    }
+
+    @Test
+    void anOlderFeeCanGoToAnotherTenantOnceTheAccountIsShared() {
+        join(shop, 0);
+        shop.answer("feed", FEE);
+        assertHas(assign("other_tenant"), "entry-not-open");
+        shop.pass(Duration.ofDays(40));
+        answerLater("feed", page(charge(1, shop.node.nowNanos())));
+        assertEquals(0, shop.committed().entries.openCount());
+
+        assertHas(assign("other_tenant"), "ASSIGNED");
+        assertEquals(0, shop.node.posted("costs:USD"));
     }
 }

@@ -14,6 +14,7 @@ import io.windlass.features.payment.reports.EntryEvent;
 import io.windlass.features.payment.reports.ReportEvent;
 import io.windlass.features.payment.sellers.SellerEvent;
 import io.windlass.features.payment.state.Fees;
+import io.windlass.features.payment.state.HolderEntries;
 import io.windlass.features.payment.state.PaymentSums;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.results.ReleasedRules;
@@ -32,6 +33,7 @@ public final class ReleasedPayments {
                 .replacing(Fees.class, today -> new ReleasedFees())
                 .replacing(PaymentSums.class, today -> new ReleasedSums())
                 .replacing(ClaimPostings.class, ReleasedClaims::new)
+                .replacing(HolderEntries.class, ReleasedHolderEntries::new)
                 .replacing(Refunds.class, ReleasedRefunds::new)
                 .replacing(SalePostings.class, ReleasedSales::new)
                 .replacing(Payouts.class, ReleasedPayouts::new)

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
     private static final int SPAN_ENTRIES = 1_000;
 
-    /** The most days that are caught up after the node was down. */
-    private static final int DAYS_MAX = 31;
+    /** A missed day waits while this many runs read from Stripe. */
+    private static final int PROOFS_MAX = 31;
 
     /** The time of the runs against Stripe unless the settings name one. */
     private static final LocalTime USUAL_TIME = LocalTime.of(2, 0);
@@ -37,11 +37,7 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
     private static final long LISTING_NANOS = 600_000_000_000L;
 
     public List<RunCommand> commands(Optional<LocalTime> nightly) {
-        List<RunCommand> due = new ArrayList<>();
-        nights(nightly.orElse(USUAL_TIME)).stream()
-                .filter(night -> nightly.isPresent()
-                        || keptSince(night.tenant()) <= night.day().lastNanos())
-                .forEach(due::add);
+        List<RunCommand> due = new ArrayList<>(nights(nightly));
         next(Reconciliation.Stage.PROVIDER)
                 .forEach(run -> due.add(
                         awaitsEntries(run)
@@ -90,24 +86,29 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
                 .toList();
     }
 
-    private List<RunCommand.StartNight> nights(LocalTime time) {
+    private List<RunCommand.StartNight> nights(Optional<LocalTime> nightly) {
+        LocalTime time = nightly.orElse(USUAL_TIME);
         UtcDay today = UtcDay.at(deadlines.nowNanos() - time.toNanoOfDay());
         deadlines.timer().accept(today.lastNanos() + 1 + time.toNanoOfDay());
         long yesterday = today.number() - 1;
+        boolean catchesUp = committed.stripe.proofs.count() < PROOFS_MAX;
         return committed.tenants().stream()
-                .map(tenant -> new RunCommand.StartNight(tenant, nextDay(tenant, yesterday)))
-                .filter(night -> night.day().number() <= yesterday)
+                .filter(tenant -> nightly.isPresent() || keptSince(tenant) < today.firstNanos())
+                .map(tenant -> new RunCommand.StartNight(tenant, nextDay(tenant, yesterday, nightly.isEmpty())))
+                .filter(night -> night.day().number() == yesterday
+                        || (catchesUp && night.day().number() < yesterday))
                 .toList();
     }
 
-    private UtcDay nextDay(int tenant, long yesterday) {
-        long last = committed
+    private UtcDay nextDay(int tenant, long yesterday, boolean isOnlyAtStripe) {
+        long first = Math.min(yesterday, UtcDay.at(keptSince(tenant)).number());
+        long next = committed
                 .reconciliations
                 .nights
                 .find(tenant)
-                .map(night -> night.day().number())
-                .orElse(Math.min(yesterday, UtcDay.at(keptSince(tenant)).number()) - 1);
-        return new UtcDay(Math.max(last, yesterday - DAYS_MAX) + 1);
+                .map(night -> night.day().number() + 1)
+                .orElse(first);
+        return new UtcDay(isOnlyAtStripe ? Math.max(first, next) : next);
     }
 
     /** The two sides of an entry whose webhook was lost may fall into different spans. */

@@ -102,7 +102,7 @@ public sealed interface EntryCommand extends PaymentCommand {
                         "send exactly one of order_id, seller_id, accept and other_tenant"));
             }
             ProviderEntry entry = found.get();
-            if (!entry.isOpen()) {
+            if (!entry.isOpen() && !(otherTenant && isSharedCost(state, entry))) {
                 return isRepeated(entry.match()) && entry.isBooked() != otherTenant
                         ? PaymentCommand.done(entry.shown())
                         : Outcome.refused(PaymentRejection.ENTRY_NOT_OPEN);
@@ -110,6 +110,18 @@ public sealed interface EntryCommand extends PaymentCommand {
             return refusal(state, entry)
                     .map(Outcome::<Payments>refused)
                     .orElseGet(() -> Outcome.logged(new EntryEvent.EntryAssigned(this)));
+        }
+
+        /** Whether the tenant booked the entry before it knew that others use its account. */
+        private static boolean isSharedCost(Payments state, ProviderEntry entry) {
+            return entry.isOfHolder()
+                    && entry.match().status() == Status.MATCHED
+                    && entry.booking() == ProviderEntry.Booking.UNALLOCATED
+                    && state.entries
+                            .progress
+                            .find(entry.feed())
+                            .filter(FeedProgress::isShared)
+                            .isPresent();
         }
 
         private boolean isRepeated(Match match) {

@@ -35,6 +35,9 @@ public sealed interface EntryEvent extends PaymentEvent {
                 state.stripe.checkpoints.put(BalanceCheckpoint.first(state.stripe.feeds.get(cause.id()), progress));
             }
             book(state, moment);
+            if (progress.filter(FeedProgress::isShared).isPresent()) {
+                new Matching(state, cause.id(), moment).reopenOlder();
+            }
         }
 
         /** Books the entries, and moves the feed on. */

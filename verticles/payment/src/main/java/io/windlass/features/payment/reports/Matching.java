@@ -5,6 +5,7 @@ import io.windlass.features.payment.payouts.Payouts;
 import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.state.BalanceEntry;
+import io.windlass.features.payment.state.HolderEntries;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.ListedEntry;
 import io.windlass.features.payment.state.Order;
@@ -57,7 +58,7 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
                             ? Subject.PAYOUT.of(feed, listed.reference())
                             : Subject.INTENT.of(feed, listed.intent()));
             if (listed.owner() == ListedEntry.Owner.HOLDER && state.entries.seemsUnshared(feed)) {
-                state.entries.linkNewest(Subject.HOLDER.of(feed, ""), id);
+                HolderEntries.of(state, feed).add(id.entryId());
             }
             if (listed.isCharge()) {
                 wake(new Payment.Id(feed.tenant(), listed.reference()));
@@ -73,10 +74,19 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
                 .ifPresent(one -> state.askStripe(id, one.step(), moment));
     }
 
-    /** Notes that another tenant uses the account, and opens the recent entries that may be that tenant's. */
-    private void share() {
-        state.entries.progress.put(state.entries.progress.get(feed).shared());
-        state.entries.linked(Subject.HOLDER.of(feed, "")).stream()
+    /** Reopens a further page of a shared account, and asks for another round of the feed to reopen the next. */
+    void reopenOlder() {
+        HolderEntries booked = HolderEntries.of(state, feed);
+        if (booked.hasOlderPage()) {
+            booked.turnPage();
+            reopen();
+            state.stripe.wake(feed, 0, moment);
+        }
+    }
+
+    /** Opens a page of the recent entries that may be another tenant's. */
+    private void reopen() {
+        HolderEntries.of(state, feed).topPage().stream()
                 .filter(one ->
                         one.booking() == Booking.UNALLOCATED && one.match().status() != Status.ASSIGNED)
                 .filter(one -> one.listed().createdAtNanos() > moment.timeNanos() - MONTH_NANOS)
@@ -91,7 +101,8 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
         }
         state.stripe.entries.put(new BalanceEntry.Booked(id, true));
         if (state.entries.seemsUnshared(feed)) {
-            share();
+            state.entries.progress.put(state.entries.progress.get(feed).shared());
+            reopen();
         }
     }
 

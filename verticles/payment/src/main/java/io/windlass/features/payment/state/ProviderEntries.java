@@ -17,7 +17,7 @@ public final class ProviderEntries {
     static final List<RowType<?>> TABLES = List.of(ProviderEntry.ROWS, FeedProgress.ROWS, Linked.ROWS, OpenCount.ROWS);
 
     /** The most entries that are linked to one subject. */
-    private static final int LINKED_MAX = 200;
+    static final int LINKED_MAX = 200;
 
     public final Records<ProviderEntry.Id, ProviderEntry> all;
     public final Records<StripeFeed.Id, FeedProgress> progress;
@@ -178,16 +178,7 @@ public final class ProviderEntries {
         return ids.size() <= LINKED_MAX;
     }
 
-    /** Links a new entry to a subject, whose oldest makes room. Called by events only. */
-    public void linkNewest(BalanceEntry.Id subject, ProviderEntry.Id entry) {
-        links.put(new Linked(
-                subject,
-                Stream.concat(Stream.of(entry.entryId()), linkedIds(subject).stream())
-                        .limit(LINKED_MAX)
-                        .toList()));
-    }
-
-    private List<String> linkedIds(BalanceEntry.Id subject) {
+    List<String> linkedIds(BalanceEntry.Id subject) {
         return progress.contains(subject.feed())
                 ? links.find(subject).map(Linked::entryIds).orElse(List.of())
                 : List.of();

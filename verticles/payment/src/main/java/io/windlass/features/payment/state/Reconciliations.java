@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** The tables of reconciliations, their mismatches and corrections. */
 public final class Reconciliations {
-    /** A day counts as unreconciled for a week at most. */
+    /** A day counts as unreconciled for a week after its last run. */
     private static final long ALERT_NANOS = 7 * 86_400_000_000_000L;
 
     public final Records<Reconciliation.Id, Reconciliation> all;
@@ -28,7 +28,7 @@ public final class Reconciliations {
     public final Records<Accepted.Id, Accepted> accepted;
     public final GroupIndex<Reconciliation> byTenant;
     public final GroupIndex<Reconciliation> byStage;
-    private final SortedRecords<Reconciliation> runsByDay;
+    private final SortedRecords<Reconciliation> runsByTime;
 
     /** The number of stored mismatches of a reconciliation. */
     public record Kept(Reconciliation.Id id, int count) {
@@ -70,7 +70,7 @@ public final class Reconciliations {
         this.adjustments = Correction.Adjustment.ROWS.in(source);
         this.nights = LastNight.ROWS.in(source);
         this.byTenant = new GroupIndex<>(all, one -> one.id().tenant(), Reconciliation::sequence);
-        this.runsByDay = all.sortedBy(one -> one.day().lastNanos(), Reconciliation::isEndedRun);
+        this.runsByTime = all.sortedBy(one -> one.retry().firstNanos(), Reconciliation::isEndedRun);
         this.byStage = new GroupIndex<>(
                 all, one -> one.stage().code(), one -> one.retry().nextNanos());
     }
@@ -97,15 +97,15 @@ public final class Reconciliations {
                 .toList();
     }
 
-    /** The recent days of all tenants whose last run failed or found mismatches. Committed rows in memory only. */
+    /** The days of all tenants whose last run has recently failed or found mismatches. Committed rows in memory. */
     public long unreconciledDays(Deadlines deadlines) {
         Set<LastNight> seen = new HashSet<>();
-        return runsByDay.between(deadlines.nowNanos() - ALERT_NANOS, Long.MAX_VALUE, Integer.MAX_VALUE).stream()
+        return runsByTime.between(deadlines.nowNanos() - ALERT_NANOS, Long.MAX_VALUE, Integer.MAX_VALUE).stream()
                 .sorted(Comparator.comparingLong(Reconciliation::sequence).reversed())
                 .filter(run -> seen.add(new LastNight(run.id().tenant(), run.day())))
                 .filter(run -> run.stage() == Reconciliation.Stage.FAILED
                         || run.counts().mismatches() > 0)
-                .filter(run -> !deadlines.isDue(run.day().lastNanos() + ALERT_NANOS))
+                .filter(run -> !deadlines.isDue(run.retry().firstNanos() + ALERT_NANOS))
                 .count();
     }
 }
