@@ -215,8 +215,7 @@ class BillsTest {
     }
 
     private void waive(String payment) {
- inn.ok(
-                "POST /v1/payments/{payment_id}/end-debt", payment, "resolution", "waived", "reason", "a mistake");
+        inn.ok("POST /v1/payments/{payment_id}/end-debt", payment, "resolution", "waived", "reason", "a mistake");
     }
 
     @Test
@@ -252,5 +251,17 @@ class BillsTest {
         inn.simulate(payment, "dispute_won");
         has(inn.show(), "'status':'PAID'");
         assertEquals(19_000, inn.posted("payments:pending:hotel:h1"));
+    }
+
+    @Test
+    void anAccountOfPaymentsNeitherPaysAStayNorGetsItsRefund() {
+        String account = "payments:payable:hotel:h1";
+        String refusal = "invalid-field account_id";
+        book(5, 7, 1);
+
+        has(inn.act("change", "change_id", "a", "check_out", day(8), "account_id", account), refusal);
+        has(inn.act("refund", "account_id", account), refusal);
+        inn.draft(5, 7, 1);
+        has(inn.pay("account_id", account), refusal);
     }
 }

@@ -103,12 +103,17 @@ final class StayClient {
             return answer;
         };
         if (verb instanceof Verb.Submit<S> single) {
-            return submit.apply(good(single.reader().read(request)));
+            return answer(single.reader().read(request), submit);
         }
-        Verb.Asking<S> asking = verb instanceof Verb.Run<S> run
-                ? good(run.reader().read(request))
-                : good(((Verb.Ask<S>) verb).reader().read(request));
+        if (verb instanceof Verb.Run<S> run) {
+            return answer(run.reader().read(request), plan -> Plans.runAlone(plan, ask, submit));
+        }
+        Verb.Asking<S> asking = good(((Verb.Ask<S>) verb).reader().read(request));
         return asking instanceof Plan<S> plan ? Plans.runAlone(plan, ask, submit) : ask.apply((Verb.Inquiry<S>) asking);
+    }
+
+    private static <T> Answer answer(Read<T> read, Function<T, Answer> work) {
+        return read instanceof Read.Bad<T> bad ? bad.why() : work.apply(read.orElseThrow());
     }
 
     private static <T> T good(Read<T> read) {

@@ -85,7 +85,14 @@ final class Checkouts {
                 id,
                 paying.accountId.orElse(PaymentOrder.HOME),
                 place -> new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket));
-        return Read.good(withCommission(id, paying.accountId, request, plans.apply(pay)));
+        return forAccount(paying.accountId, withCommission(id, paying.accountId, request, plans.apply(pay)));
+    }
+
+    /** Refuses work with an account of payments, whose books would not learn of the transfer. */
+    static <T> Read<T> forAccount(Optional<String> account, T work) {
+        return account.filter(name -> name.startsWith(PaymentOrder.HOME)).isPresent()
+                ? Read.bad(FieldType.INVALID_FIELD, "account_id", "account_id must not be an account of payments")
+                : Read.good(work);
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */

@@ -81,7 +81,7 @@ public final class StayEndpoints {
                                 form -> new Verb.Submit<>(
                                         RecordEndpoint.result(HotelDocuments.RepeatedRefund.class),
                                         successes,
-                                        request -> Read.good(repeat(form.read(request))))),
+                                        request -> repeat(form.read(request)))),
                 RecordEndpoint.post(
                                 636,
                                 PATH + "/erase-guest",
@@ -125,15 +125,19 @@ public final class StayEndpoints {
                         new ChangeReservation(asked, ticket, place, request.find(Preconditions.IF_MATCH)), price);
                 return request.writes(5) ? change : inFormat4.apply(change);
             });
-            return Read.good(
+            return Checkouts.forAccount(
+                    asked.accountId(),
                     Checkouts.withCommission(id, asked.accountId(), request, partitions -> Plan.submit(intent)));
         });
     }
 
-    private static Verb.Intent<Hotels> repeat(Repeating asked) {
-        return Checkouts.intent(asked.id, asked.accountId.orElse(asked.id.reservationId()), place -> {
-            Optional<TransferOrder.Party> account = asked.accountId.map(name -> new TransferOrder.Party(name, place));
-            return new BillCommand.RefundAgain(asked.id, account);
-        });
+    private static Read<Verb.Intent<Hotels>> repeat(Repeating asked) {
+        Verb.Intent<Hotels> intent =
+                Checkouts.intent(asked.id, asked.accountId.orElse(asked.id.reservationId()), place -> {
+                    Optional<TransferOrder.Party> account =
+                            asked.accountId.map(name -> new TransferOrder.Party(name, place));
+                    return new BillCommand.RefundAgain(asked.id, account);
+                });
+        return Checkouts.forAccount(asked.accountId, intent);
     }
 }
