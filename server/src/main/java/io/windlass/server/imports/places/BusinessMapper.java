@@ -29,6 +29,10 @@ final class BusinessMapper {
     private static final Set<String> NO_CATEGORY =
             Set.of("node", "way", "relation", "multipolygon", "place", "yes", "no");
 
+    /** A list as Python, DuckDB or PostgreSQL writes it into a cell. */
+    private static final Pattern LIST = Pattern.compile("^[\\[{]([^\\]}]*)[\\]}]$");
+
+    private static final Pattern QUOTED = Pattern.compile("^(['\"])(.*)\\1$");
     private static final int CATEGORY_CHARS_MAX = 64;
 
     /** The node's own rules for the members of a business. */
@@ -106,13 +110,17 @@ final class BusinessMapper {
                         element.isPresent() && id.chars().allMatch(Character::isDigit) ? element.get() + "/" + id : id);
     }
 
+    private static Stream<String> categories(String cell) {
+        return Stream.of(LIST.matcher(cell).replaceFirst("$1").split("[,;|]", -1))
+                .map(word -> QUOTED.matcher(word.strip()).replaceFirst("$2"));
+    }
+
     private void putCategories() {
         Stream<String> main = entry.all(BusinessField.CATEGORY)
                 .filter(word -> !NO_CATEGORY.contains(word))
                 .limit(1);
         Stream<String> further = Stream.concat(entry.all(BusinessField.TAG), entry.all(BusinessField.CATEGORIES))
-                .flatMap(words -> Stream.of(words.split("[,;|]", -1)))
-                .map(String::strip)
+                .flatMap(BusinessMapper::categories)
                 .filter(word -> !word.isEmpty() && !NO_CATEGORY.contains(word));
         for (String word : Stream.concat(main, further).distinct().toList()) {
             if (word.length() > CATEGORY_CHARS_MAX) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the same two businesses in the formats that people and programs produce. */
 class BusinessFileTest {
@@ -218,6 +219,18 @@ class BusinessFileTest {
                 "[\"cafe\",\"bar\"]", String.valueOf(items.get(0).business().getValue("categories")));
         assertEquals("@Home", items.get(0).business().getString("name"));
         assertEquals("'t Hoekje", items.get(1).business().getString("name"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"['bar', \"\"kids' menu\"\"]", "[bar, kids' menu]", "{bar,\"\"kids' menu\"\"}"})
+    void aListInACellLosesItsBracketsAndQuotes(String cell) throws IOException {
+        JsonObject business = items("name,lat,lon,categories\nInn,1,2,\"" + cell + "\"\n")
+                .get(0)
+                .business();
+
+        assertEquals(
+                List.of("bar", "kids' menu"),
+                business.getJsonArray("categories").getList());
     }
 
     private List<Item> items(String text) throws IOException {
