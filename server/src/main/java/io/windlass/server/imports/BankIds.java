@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ final class BankIds {
     /** The imported transfers that no row has matched yet, by their content. */
     private final Map<String, Deque<ImportedTransfer>> earlier = new HashMap<>();
 
+    private final Set<ImportedTransfer> reversed = new HashSet<>();
     private final Set<String> readAccounts = new HashSet<>();
 
     BankIds(NodeApi node, BankOptions options, PrintStream err) {
@@ -79,16 +81,14 @@ final class BankIds {
             }
         }
         rows.stream().filter(row -> !present.contains(row)).forEach(unknown::add);
-        present.addAll(edited(unknown));
+        present.addAll(edited(unknown, present));
         return present;
     }
 
     /** The account of a bank's file, or all those of a journal. */
     private List<String> accountsToRead(List<ImportedTransfer> rows) {
         return rows.stream()
-                .flatMap(row -> (!row.bankId().isEmpty() || accounts(row).contains(name(options.account, row))
-                                ? Stream.of(options.account)
-                                : Stream.of(row.from(), row.to()))
+                .flatMap(row -> (isOfBank(row) ? Stream.of(options.account) : Stream.of(row.from(), row.to()))
                         .flatMap(account -> Stream.of(account, account + ":" + row.currency())))
                 .distinct()
                 .toList();
@@ -109,27 +109,68 @@ final class BankIds {
         return left;
     }
 
-    /** The rows that resemble a booked transfer which the file lacks. */
-    private List<ImportedTransfer> edited(List<ImportedTransfer> rows) throws UnclearFileException {
-        Set<LocalDate> dates = rows.stream().map(ImportedTransfer::date).collect(Collectors.toSet());
+    /** A row, and the booked transfer that it resembles. */
+    private record Resemblance(ImportedTransfer row, ImportedTransfer old) {}
+
+    /** The rows that resemble a booked transfer which the file lacks, if the file overlaps an earlier import. */
+    private List<ImportedTransfer> edited(List<ImportedTransfer> rows, Set<ImportedTransfer> present)
+            throws UnclearFileException {
+        List<ImportedTransfer> lacking = lacking(dates(rows), dates(present));
         SimilarTransfers similar = new SimilarTransfers(options.account);
-        earlier.values().stream()
-                .flatMap(Deque::stream)
-                .filter(old -> dates.contains(old.date()))
-                .forEach(similar::add);
-        List<ImportedTransfer> edited = new ArrayList<>();
+        lacking.forEach(similar::add);
+        List<Resemblance> found = new ArrayList<>();
         // The last of equal rows are skipped, so that a later import gives the others the same transaction ids.
         for (int i = rows.size() - 1; i >= 0; i--) {
             ImportedTransfer row = rows.get(i);
-            Optional<ImportedTransfer> old = similar.take(row);
-            if (old.isPresent()) {
-                String trouble = "it resembles \"" + old.get().summary() + "\" of an earlier import";
-                requireOption(row, trouble);
-                err.println(Book.skip(row.line(), trouble));
-                edited.add(row);
+            similar.take(row).ifPresent(old -> found.add(new Resemblance(row, old)));
+        }
+        boolean overlaps = !present.isEmpty() || isOtherExport(found, lacking.size());
+        for (Resemblance one : found) {
+            String trouble = "it resembles \"" + one.old.summary() + "\" of an earlier import";
+            if (overlaps) {
+                requireOption(one.row, trouble);
+                err.println(Book.skip(one.row.line(), trouble));
+            } else {
+                err.println("line " + one.row.line() + " counts as new, although " + trouble);
             }
         }
-        return edited;
+        return overlaps ? found.stream().map(Resemblance::row).toList() : List.of();
+    }
+
+    /**
+     * The booked transfers that new rows may replace. If the file lacks a transfer on a day without new rows, another
+     * file books between those two accounts.
+     */
+    private List<ImportedTransfer> lacking(Set<LocalDate> newDates, Set<LocalDate> knownDates) {
+        List<ImportedTransfer> lacking = earlier.values().stream()
+                .flatMap(Deque::stream)
+                .filter(old -> !reversed.contains(old))
+                .toList();
+        Set<List<String>> ofOtherFiles = lacking.stream()
+                .filter(old -> knownDates.contains(old.date()) && !newDates.contains(old.date()))
+                .map(BankIds::accounts)
+                .collect(Collectors.toSet());
+        return lacking.stream()
+                .filter(old -> newDates.contains(old.date()) && !ofOtherFiles.contains(accounts(old)))
+                .toList();
+    }
+
+    /** Whether a bank's file repeats booked days in other words. Consecutive exports share one day at most. */
+    private boolean isOtherExport(List<Resemblance> found, int booked) {
+        List<ImportedTransfer> rows =
+                found.stream().map(Resemblance::row).filter(this::isOfBank).toList();
+        boolean isOtherFormat = found.stream()
+                .allMatch(one -> SimilarTransfers.id(one.row).isEmpty()
+                        != SimilarTransfers.id(one.old).isEmpty());
+        return 2 * rows.size() > booked && (isOtherFormat || dates(rows).size() > 1);
+    }
+
+    private boolean isOfBank(ImportedTransfer row) {
+        return !row.bankId().isEmpty() || accounts(row).contains(name(options.account, row));
+    }
+
+    private static Set<LocalDate> dates(Collection<ImportedTransfer> rows) {
+        return rows.stream().map(ImportedTransfer::date).collect(Collectors.toSet());
     }
 
     private boolean take(String content) {
@@ -212,10 +253,16 @@ final class BankIds {
             return;
         }
         String path = "/v1/transfers?consistency=strong&limit=1000&account_id=" + ApiForms.encoded(account);
+        Map<String, ImportedTransfer> byId = new HashMap<>();
         for (String cursor = ""; cursor != null; ) {
             JsonObject page = node.get(cursor.isEmpty() ? path : path + "&cursor=" + ApiForms.encoded(cursor))
                     .orElseThrow(() -> new IOException("the target does not list the transfers of " + account));
             for (JsonObject one : ApiForms.objects(page, "transfers")) {
+                BigDecimal amount = new BigDecimal(one.getString("amount"));
+                Optional.ofNullable(one.getString("reverses"))
+                        .map(byId::get)
+                        .filter(old -> old.amount().compareTo(amount) == 0)
+                        .ifPresent(reversed::add);
                 JsonObject metadata = one.getJsonObject("metadata");
                 Optional<LocalDate> date = DateOrder.YMD.parse(metadata.getString("date", ""));
                 boolean isRead = readAccounts.contains(one.getString("from_account"))
@@ -229,11 +276,12 @@ final class BankIds {
                             one.getString("description"),
                             one.getString("from_account"),
                             one.getString("to_account"),
-                            new BigDecimal(one.getString("amount")),
+                            amount,
                             one.getString("currency"),
                             metadata.getString("bank_id", reference));
                     earlier.computeIfAbsent(content(old) + old.separateId(), any -> new ArrayDeque<>(1))
                             .add(old);
+                    byId.put(one.getString("transaction_id"), old);
                 }
             }
             cursor = page.getString("next_cursor");

@@ -51,7 +51,7 @@ final class SimilarTransfers {
         return Optional.empty();
     }
 
-    private static String id(ImportedTransfer one) {
+    static String id(ImportedTransfer one) {
         return BookImport.stored(one.bankId().isEmpty() ? one.reference() : one.bankId());
     }
 

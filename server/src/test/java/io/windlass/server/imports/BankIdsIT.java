@@ -10,6 +10,7 @@ import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,31 +69,72 @@ class BankIdsIT {
 
     @Test
     void aRewordedRowWithoutAnIdNeedsAnOption() throws IOException {
-        run("f", HEADING + "2026-01-05,AMZN*1,-30,,").done();
-        String later = HEADING + "2026-01-05,Amazon,-30,,\n".repeat(2) + "2026-01-06,Inn,-30,,";
+        String start = HEADING + "2026-01-04,Inn,-5,,\n";
+        run("f", start + "2026-01-05,AMZN*1,-30,,").done();
+        String later = start + "2026-01-05,Amazon,-30,,\n".repeat(2) + "2026-01-06,Inn,-30,,";
 
         run("f", later).refused(1, "AMZN*1");
+        run("f", later.replace("Inn", "The Inn")).refused(1, "AMZN*1");
         run("f", HEADING + "2026-01-05,Amazon,-30,,T7").refused(1, "AMZN*1");
         run("f", later, "--same-id=known").done();
         run("f", later, "--same-id=known").done();
-        assertPosted("f", "-90.00");
-        run("f", HEADING + "2026-01-06,Baker,-30,,", "--same-id=new").done();
-        run("f", HEADING + "2026-01-06,Baker,-30,,").done();
-        assertPosted("f", "-120.00");
+        assertPosted("f", "-95.00");
+        run("f", start + "2026-01-06,Baker,-30,,", "--same-id=new").done();
+        run("f", start + "2026-01-06,Baker,-30,,").done();
+        assertPosted("f", "-125.00");
     }
 
     @Test
     void aCorrectedEntryOfAJournalIsNotBookedAgain() throws IOException {
         String entry = "2026-01-02 Rnet of May\n    flat  500.00 EUR\n    giro\n";
-        run("g", entry).done();
+        String start = "2026-01-01 Tea\n    food  2.00 EUR\n    cash\n";
+        run("g", start + entry).done();
 
-        run("g", entry.replace("Rnet", "Rent")).refused(1, "Rnet");
-        run("g", entry.replace("flat", "house")).refused(1, "Rnet");
-        run("g", entry.replace("giro", "card")).refused(1, "Rnet");
-        run("g", entry.replace("500", "550")).refused(1, "Rnet");
+        run("g", start + entry.replace("Rnet", "Rent")).refused(1, "Rnet");
+        run("g", start + entry.replace("flat", "house")).refused(1, "Rnet");
+        run("g", start + entry.replace("giro", "card")).refused(1, "Rnet");
+        run("g", start + entry.replace("500", "550")).refused(1, "Rnet");
         run("g", entry.replace(" of", "  of")).done();
         run("g", entry + entry.replace("Rnet", "Deposit")).done();
         assertPosted("giro", "-1000.00");
+    }
+
+    @Test
+    void aFileThatOverlapsNoEarlierOneIsBookedWithAWarning() throws IOException {
+        run("i", HEADING + "2026-01-05,Inn,-3,,").done();
+        run("i", HEADING + "2026-01-05,Baker,-3,,", "--same-id=known").done();
+
+        VerbRun run = run("i", HEADING + "2026-01-05,Inn,-4,,\n2026-01-06,Inn,-4,,");
+
+        run.done();
+        assertTrue(run.errors().contains("line 2 counts as new"), run::errors);
+        assertPosted("i", "-14.00");
+    }
+
+    @Test
+    void twoJournalsWithSimilarEntriesGrowSideBySide() throws IOException {
+        String january = "2026-01-28 Salary\n    ann  900.00 EUR\n    payroll\n";
+        for (String journal : List.of(january, january + january.replace("-01-", "-02-"))) {
+            run("j", journal).done();
+            run("j", journal.replace("ann", "ben")).done();
+        }
+        assertPosted("payroll", "-3600.00");
+    }
+
+    @Test
+    void aRowWhoseTransferWasReversedCanBeCorrected() throws IOException {
+        String rows = HEADING + "2026-01-04,Inn,-5,,\n2026-01-05,Baker,-30,,";
+        run("k", rows).done();
+        Object id = server.client()
+                .get("/v1/transfers?consistency=strong&account_id=k")
+                .at("/transfers/1/transaction_id");
+        server.client()
+                .post("/v1/transfers/" + id + "/reverse", "{\"from_account\":\"k\",\"transaction_id\":\"r\"}")
+                .expect(200);
+
+        run("k", rows.replace("-30", "-3")).done();
+
+        assertPosted("k", "-8.00");
     }
 
     @Test
