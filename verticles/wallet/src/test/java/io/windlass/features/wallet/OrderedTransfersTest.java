@@ -31,7 +31,15 @@ class OrderedTransfersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hotel:h1, h1:minibar-1", "payments:fees:USD, correction", "shop:1, payments:472-0-0"})
+    @CsvSource({
+        "hotel:h1, h1:minibar-1",
+        "hotel:h1, h1:breakfast-1",
+        "hotel:h1, h1:202601021200-1",
+        "payments:card, payments:1042",
+        "payments:card, payments:2026-01-02",
+        "payments:fees:USD, correction",
+        "shop:1, payments:472-0-0"
+    })
     void aClientReversesItsOwnTransfer(String account, String id) {
         wallet.open(account, "system", "affinity", true);
         wallet.transfer(id, in(1), account, "3.00");

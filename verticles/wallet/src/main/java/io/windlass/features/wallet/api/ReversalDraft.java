@@ -42,7 +42,8 @@ final class ReversalDraft {
             FieldType.INVALID_FIELD,
             ForcedReversal.FIELD.name(),
             "this transfer belongs to a stay or a payment, which could refund it again:"
-                    + " cancel or refund that instead. force corrects only the accounts");
+                    + " cancel or refund that instead, or pay goodwill with a new transfer."
+                    + " force corrects only the accounts");
 
     private final Request request;
     private final int tenant;

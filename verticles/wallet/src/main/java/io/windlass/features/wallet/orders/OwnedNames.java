@@ -2,6 +2,7 @@ package io.windlass.features.wallet.orders;
 
 import io.windlass.features.wallet.ledger.Transfer;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The names that hotels and payments give their accounts and their transfers. */
@@ -13,21 +14,31 @@ public final class OwnedNames {
     public static final Set<String> PREFIXES = Set.of(HOTEL, PAYMENTS);
 
     /** The id of a reservation, which is its hotel and 64 bits in base 36, and the number of the movement. */
-    private static final Pattern OF_STAY = Pattern.compile("[^:]+:[0-9a-z]{8,13}-[cf]?[0-9].*");
+    private static final Pattern OF_STAY = Pattern.compile("([^:]+:[0-9a-z]+)-[cf]?[0-9].*");
+
+    /** Tells such a reservation from a word or a date, in older transfers without metadata. */
+    private static final Pattern RESERVATION = Pattern.compile("[^:]+:(?=.*[a-z])[0-9a-z]{11,13}");
+
+    /** A sequence, an index and an attempt. */
+    private static final Pattern OF_PAYMENT = Pattern.compile(PAYMENTS + "[0-9]+(-(0|[1-9][0-9]*)){2}");
 
     private OwnedNames() {}
 
     /** Whether a hotel or a payment has ordered a transfer. Its event has no other mark of that. */
     public static boolean isOrdered(Transfer transfer) {
-        String id = transfer.id().words();
-        return isOrdered(id, transfer.from().text())
-                || isOrdered(id, transfer.to().text());
+        return isOrdered(transfer, transfer.from().text())
+                || isOrdered(transfer, transfer.to().text());
     }
 
-    private static boolean isOrdered(String id, String account) {
+    private static boolean isOrdered(Transfer transfer, String account) {
+        String id = transfer.id().words();
         if (account.startsWith(HOTEL) && id.startsWith(account.substring(HOTEL.length()) + ":")) {
-            return OF_STAY.matcher(id).matches();
+            Matcher stay = OF_STAY.matcher(id);
+            String labelled = transfer.note().metadata().texts().get("reservation_id");
+            return stay.matches()
+                    && (stay.group(1).equals(labelled)
+                            || RESERVATION.matcher(stay.group(1)).matches());
         }
-        return account.startsWith(PAYMENTS) && id.startsWith(PAYMENTS);
+        return account.startsWith(PAYMENTS) && OF_PAYMENT.matcher(id).matches();
     }
 }
