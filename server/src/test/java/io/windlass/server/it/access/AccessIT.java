@@ -209,6 +209,14 @@ class AccessIT {
         shop.get("/v1/transfers/mixed?from_account=shop-a")
                 .has("/legs/0/leg", "0")
                 .has("/legs/1/leg", "");
+        String nothing = leg(inside).replace("1.00", "0.00");
+        String idle = "{\"transaction_id\":\"idle\",\"amount\":\"0.07\",\"legs\":[%s,%s]}";
+        node.owner()
+                .post("/v1/transfers/group", idle.formatted(foreign, nothing))
+                .expect(200);
+        shop.get("/v1/transfers/idle?from_account=shop-a")
+                .has("/from_account", "shop-a")
+                .has("/to_account", "");
         String events = shop.get("/v1/events?account_id=shop-a").expect(200).body();
         assertTrue(events.contains("mixed") && !events.matches(".*(\"0.07\"|balance).*"), events);
         shop.get("/v1/events?account_id=shop-a&types=GroupMoved").expect(403);
@@ -218,7 +226,7 @@ class AccessIT {
                 .has("/accounts/1/account_id", "shop-b")
                 .has("/accounts/2", "");
         shop.get("/v1/accounts").expect(403);
-        node.owner().get("/v1/accounts/ann?consistency=strong").has("/posted", "0.93");
+        node.owner().get("/v1/accounts/ann?consistency=strong").has("/posted", "0.86");
     }
 
     private static String leg(String transfer) {

@@ -11,6 +11,7 @@ import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.OpenHoldGroup;
+import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.NotedRefused;
 import io.windlass.features.wallet.ledger.Reversal;
@@ -106,6 +107,23 @@ public record Transaction(
                             Wallets.SYSTEM, Endpoint.Scope.READ, transfer.to().text());
         }
 
+        /** This leg, or one of {@code payer} without a receiver if {@code reader} may not read its accounts. */
+        private Part seenBy(Principal reader, String payer) {
+            if (isShownTo(reader)) {
+                return this;
+            }
+            int tenant = transfer.tenant();
+            Transfer empty = new Transfer(
+                    transfer.id(),
+                    tenant,
+                    AccountId.of(tenant, payer),
+                    AccountId.of(tenant, ""),
+                    0,
+                    transfer.currency(),
+                    transfer.note());
+            return new Part(empty, leg, money, reversal);
+        }
+
         private Document document() {
             return out -> {
                 out.number("leg", leg);
@@ -166,7 +184,7 @@ public record Transaction(
         List<Part> own = legs.stream()
                 .filter(part -> part.transfer.from().text().equals(payer))
                 .toList();
-        Part first = own.isEmpty() ? head : own.get(0);
+        Part first = own.isEmpty() ? head.seenBy(reader, payer) : own.get(0);
         List<Part> paid =
                 own.stream().filter(part -> part.money.equals(first.money)).toList();
         Reversal reversal = new Reversal(
