@@ -96,6 +96,17 @@ class SpreadPrefixProperties {
         wallet.checkRest();
     }
 
+    @Test
+    void anAccountWithMoreRefusedIdsThanItCanKeepIsNotOpened() {
+        PartitionedWallet wallet = withBanks(2);
+        for (int i = 0; i <= 1_000; i++) {
+            wallet.transfer("t" + i, "users:1", "fees", "1.00");
+        }
+
+        assertRefused(wallet, "users:1", false, "choose another id");
+        has(wallet.open("users:2", "customer", "affinity", false), "CREATED");
+    }
+
     private static Map<String, Object> leg(String from, String to) {
         return Map.of("from_account", from, "to_account", to, "amount", "1.00", "currency", "USD");
     }

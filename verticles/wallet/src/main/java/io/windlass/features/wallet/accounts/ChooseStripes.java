@@ -1,11 +1,15 @@
 package io.windlass.features.wallet.accounts;
 
+import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -25,6 +29,11 @@ import java.util.Optional;
 @Message(value = 0x0138, format = 5)
 public record ChooseStripes(OpenAccount opening, boolean isStriped, boolean isFinal)
         implements WalletCommand, AddsRows {
+    private static final Malformed NO_ROOM = new Malformed(
+            FieldType.INVALID_FIELD,
+            WalletFields.STRIPED.name(),
+            Stripes.COUNT_MAX + " accounts are striped already: send \"striped\": false");
+
     @Override
     public Growth growth(Wallets decided) {
         return opening.growth(decided);
@@ -38,6 +47,9 @@ public record ChooseStripes(OpenAccount opening, boolean isStriped, boolean isFi
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         Optional<WalletAccount> existing = state.find(opening.tenant(), opening.accountId());
+        if (isFinal && isStriped && existing.isEmpty() && state.stripes().count() >= Stripes.COUNT_MAX) {
+            return Outcome.answered(NO_ROOM);
+        }
         if (isFinal && (isStriped || existing.isPresent())) {
             return existing.filter(account -> state.stripes().contradicts(account.profile(), isStriped))
                             .isPresent()

@@ -65,7 +65,7 @@ final class SpreadOpening {
                 .recover(why -> Plan.done(why instanceof Rejected ? Plan.OK : why));
     }
 
-    /** Finds the newest ids of an account that the partition of its prefix has refused before the prefix spread. */
+    /** Finds the ids of an account that the partition of its prefix has refused before the prefix spread. */
     private record EarlyRefusals(int tenant, String accountId) implements Lookup<Wallets, List<IdClaim>> {
         private static final int IDS_MAX = 1_000;
 
@@ -76,8 +76,12 @@ final class SpreadOpening {
             }
             Id128 list = PaymentIndex.ofMissingPayer(Wallets.name(tenant, accountId));
             long size = state.lists().size(list);
-            List<Long> indexes =
-                    LongStream.range(Math.max(0, size - IDS_MAX), size).boxed().toList();
+            if (size > IDS_MAX) {
+                return new Finding.Found<>(Prefixes.refusal("over " + IDS_MAX
+                        + " payments of this account were refused before its prefix spread,"
+                        + " and their retries could pay: choose another id"));
+            }
+            List<Long> indexes = LongStream.range(0, size).boxed().toList();
             return Lookup.done(found, RowNotFetchedException.readEach(indexes, index -> {
                 AgeingLists.Entry entry = state.lists().find(list, index).orElseThrow();
                 Id128 payer = entry.bytes().u128();

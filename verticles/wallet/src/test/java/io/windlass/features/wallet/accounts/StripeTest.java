@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.holds.LegSamples;
+import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.contract.JsonText;
@@ -74,6 +75,18 @@ class StripeTest {
         has(wallet.open("bank", "external", "striped", false), "account-exists-different", "'striped'");
         has(wallet.open("old", "external", "striped", false), "DONE");
         has(wallet.open("bank", "external", "striped", true), "DONE", "'stripes':8");
+    }
+
+    @Test
+    void aWishForStripesBeyondTheirLimitIsRefused() {
+        PartitionedWallet two = new PartitionedWallet(2);
+        for (int i = 0; i < Stripes.COUNT_MAX; i++) {
+            two.open("bank" + i, "external");
+        }
+
+        has(two.open("late", "external", "striped", true), "invalid-field striped");
+        has(two.open("bank0", "external", "striped", true), "DONE", "'stripes':2");
+        has(two.open("late", "external"), "CREATED");
     }
 
     @Test
