@@ -172,7 +172,10 @@ public record MemoryBudget(
         return Math.min(heapBytes / WHOLE * BUDGET_PERCENT, fitting);
     }
 
-    /** Narrows {@code usual} to one partition of {@code group}. Money gets half of the commands. */
+    /**
+     * Narrows {@code usual} to one partition of {@code group}. Money gets half of the commands. The caches of the logs
+     * are sized as those shares, so that together they do not grow with the number of partitions.
+     */
     Limits limits(Limits usual, PartitionGroup group, Groups groups) {
         PartMemory tables = data(MemoryPart.tablesOf(group.kind()));
         MemoryPool commands = pool(MemoryPart.COMMANDS);
@@ -181,7 +184,12 @@ public record MemoryBudget(
         long queued = commands.limit() / ways / group.partitions();
         return usual.withTables(tables.limit())
                 .within(new Limits.Budget(
-                        Optional.of(tables), commands, Math.max(QUEUED_MIN, queued), () -> FreeMemory.UNLIMITED));
+                        Optional.of(tables),
+                        commands,
+                        Math.max(QUEUED_MIN, queued),
+                        queued,
+                        () -> FreeMemory.UNLIMITED,
+                        Optional::empty));
     }
 
     /** The number of connections that their part holds. */

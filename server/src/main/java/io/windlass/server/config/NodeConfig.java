@@ -192,6 +192,7 @@ public record NodeConfig(
                 own.tables(),
                 own.commands(),
                 own.queuedBytes(),
+                own.cachedBytes(),
                 () -> room.get().elsewhere(number),
                 () -> room.get().overrun(number));
         return new PartitionSettings(

@@ -80,7 +80,7 @@ public final class Partition implements Consensus.Listener {
         this.hosts = new FeatureStates(features);
         this.tables = hosts.tables();
         this.callbacks = new Callbacks(observer);
-        this.lookup = new EventLookup(consensus, world, reader, hosts, this::notRead, observer);
+        this.lookup = new EventLookup(consensus, world, limits, reader, hosts, this::notRead, observer);
         this.upkeep = new Upkeep(world, limits, reader, hosts, consensus, observer);
         this.applied = new AppliedLog(number, hosts, lookup, upkeep);
         this.inquiries = new Inquiries(

@@ -93,10 +93,10 @@ public final class EventReader {
     }
 
     /** Creates a reader with exclusive use of {@code log} and {@code codec}. */
-    EventReader(LogReader log, EventCodec codec) {
+    EventReader(LogReader log, EventCodec codec, long cachedBytes) {
         this.log = log;
         this.codec = codec;
-        this.recent = new RecentFrames(codec);
+        this.recent = new RecentFrames(codec, cachedBytes);
         this.mapped = new MappedEvents(log, codec);
     }
 

@@ -57,7 +57,7 @@ final class KeptEvents {
         if (opened.isEmpty()) {
             History index = KeptFiles.load(disk, log).index();
             LogReader files = KeptFiles.reader(disk, log);
-            opened = Optional.of(new Opened(index, files, new EventReader(files, codec)));
+            opened = Optional.of(new Opened(index, files, new EventReader(files, codec, 0)));
         }
         History index = opened.get().index;
         return index.before(sequence).place().segment() == 0

@@ -21,16 +21,23 @@ final class RecentFrames {
 
     private final EventCodec codec;
     private final TreeMap<Long, Frame> frames = new TreeMap<>();
+    private final long bytesMax;
     private long bytes;
 
-    RecentFrames(EventCodec codec) {
+    RecentFrames(EventCodec codec, long cachedBytes) {
         this.codec = codec;
+        this.bytesMax = half(cachedBytes);
     }
 
     /** Gathers frames on the partition's loop, and pauses while they are not consumed. */
     static final class Collector {
         private final List<Consensus.Proposal> waiting = new ArrayList<>();
+        private final long bytesMax;
         private long room;
+
+        Collector(long cachedBytes) {
+            this.bytesMax = half(cachedBytes);
+        }
 
         void add(Consensus.Proposal frame) {
             room -= size(frame);
@@ -44,7 +51,7 @@ final class RecentFrames {
         List<Consensus.Proposal> take() {
             List<Consensus.Proposal> taken = List.copyOf(waiting);
             waiting.clear();
-            room = BYTES_MAX;
+            room = bytesMax;
             return taken;
         }
     }
@@ -88,7 +95,7 @@ final class RecentFrames {
         if (frames.putIfAbsent(frame.firstSequence(), new Frame(frame)) == null) {
             bytes += size(frame);
         }
-        while (bytes > BYTES_MAX) {
+        while (bytes > bytesMax) {
             bytes -= size(frames.pollFirstEntry().getValue().events);
         }
     }
@@ -98,6 +105,11 @@ final class RecentFrames {
         return Optional.ofNullable(frames.floorEntry(sequence))
                 .map(Map.Entry::getValue)
                 .filter(frame -> frame.holds(sequence));
+    }
+
+    /** The cache and its collector share the partition's allowance. */
+    private static long half(long cachedBytes) {
+        return Math.min(BYTES_MAX, cachedBytes / 2);
     }
 
     private static int size(Consensus.Proposal frame) {

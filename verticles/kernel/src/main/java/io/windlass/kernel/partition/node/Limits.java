@@ -39,6 +39,7 @@ public record Limits(
      * @param tables the part of its group's tables; empty for a partition that has {@link State#tableBytes} to itself
      * @param commands the part of all waiting commands
      * @param queuedBytes this partition's limit in that part
+     * @param cachedBytes the most that it may keep of its newest log, for streams
      * @param elsewhere the room for its tables on the nodes of its other replicas; asked for each command
      * @param overrun the reason why its replica must stop before the heap runs out; asked after each frame
      */
@@ -46,12 +47,13 @@ public record Limits(
             Optional<PartMemory> tables,
             MemoryPool commands,
             long queuedBytes,
+            long cachedBytes,
             Supplier<FreeMemory> elsewhere,
             Supplier<Optional<String>> overrun) {
         /** The budget of a replica that never stops for memory. */
         public Budget(
                 Optional<PartMemory> tables, MemoryPool commands, long queuedBytes, Supplier<FreeMemory> elsewhere) {
-            this(tables, commands, queuedBytes, elsewhere, Optional::empty);
+            this(tables, commands, queuedBytes, Long.MAX_VALUE, elsewhere, Optional::empty);
         }
 
         static Budget none() {
