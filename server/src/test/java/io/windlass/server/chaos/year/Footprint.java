@@ -18,11 +18,9 @@ import java.util.stream.Collectors;
  * @param heapBytes the live heap after a full collection
  * @param tableBytes the part of it that the tables account for
  * @param rows the rows of each table, in all partitions
+ * @param logBytes the bytes that each partition has logged since the node started
  */
-record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows) {
-    private static final Pattern ROWS = Pattern.compile("(?m)^windlass_table_rows\\{.*table=\"([^\"]+)\".* (\\S+)$");
-    private static final Pattern BYTES = Pattern.compile("(?m)^windlass_table_bytes\\{.* (\\S+)$");
-
+record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows, Map<String, Long> logBytes) {
     /** Measures a node, and writes its class histogram and its meters to {@code file}. */
     static Footprint of(Deployment deployment, int node, Path file) throws IOException {
         List<String> jcmd = ShortLived.jdk(
@@ -37,23 +35,31 @@ record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows) {
         Files.writeString(file, histogram + "\n" + meters);
         return new Footprint(
                 number(histogram.substring(histogram.lastIndexOf(' '))),
-                BYTES.matcher(meters)
-                        .results()
-                        .mapToLong(line -> number(line.group(1)))
-                        .sum(),
-                ROWS.matcher(meters)
-                        .results()
-                        .collect(Collectors.toMap(line -> line.group(1), line -> number(line.group(2)), Long::sum)));
+                sum(meter(meters, "windlass_table_bytes", "partition")),
+                meter(meters, "windlass_table_rows", "table"),
+                meter(meters, "windlass_log_bytes_total", "partition"));
     }
 
     long allRows() {
-        return rows.values().stream().mapToLong(Long::longValue).sum();
+        return sum(rows);
     }
 
     @Override
     public String toString() {
 
         return "heap_kb=%d table_kb=%d rows=%d".formatted(heapBytes >> 10, tableBytes >> 10, allRows());
+    }
+
+    /** The sums of a meter by one of its labels. */
+    private static Map<String, Long> meter(String meters, String name, String label) {
+        return Pattern.compile("(?m)^" + name + "\\{.*" + label + "=\"([^\"]+)\".* (\\S+)$")
+                .matcher(meters)
+                .results()
+                .collect(Collectors.toMap(line -> line.group(1), line -> number(line.group(2)), Long::sum));
+    }
+
+    private static long sum(Map<String, Long> values) {
+        return values.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private static long number(String text) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * What a node may need at the end of the year. The number of customers is steady, so a table must not grow unless it is
- * listed here, and the heap may grow only with the tables.
+ * listed here, and the heap may grow only with the tables and the caches of the logs.
  */
 final class GrowthLimits {
     private static final long HEAP_NOISE_BYTES = 6 << 20;
@@ -19,6 +19,9 @@ final class GrowthLimits {
     private static final long ROW_BYTES_MAX = 1_000;
     private static final long NOISE_ROWS = 16;
     private static final int PARTITIONS = 2;
+
+    /** A partition keeps this much of its newest log in memory, for streams and webhooks. */
+    private static final long LOG_CACHE_BYTES = 8 << 20;
 
     /** The next snapshot waits until the log has half the size of the last one, and an event has 50 bytes or more. */
     private static final int SNAPSHOT_BYTES_PER_EVENT = 100;
@@ -73,9 +76,13 @@ final class GrowthLimits {
         long addedRows = Math.max(0, late.allRows() - early.allRows());
         long tables = late.tableBytes() - early.tableBytes();
         long heap = late.heapBytes() - early.heapBytes();
+        long cached = late.logBytes().entrySet().stream()
+                .mapToLong(log -> log.getValue() - early.logBytes().getOrDefault(log.getKey(), 0L))
+                .map(added -> Math.max(0, Math.min(added, LOG_CACHE_BYTES)))
+                .sum();
         String change = "from " + early + " to " + late;
         findings.check("growth of the tables", tables <= addedRows * ROW_BYTES_MAX + TABLE_NOISE_BYTES, change);
-        findings.check("growth of the heap", heap <= Math.max(0, tables) + HEAP_NOISE_BYTES, change);
+        findings.check("growth of the heap", heap <= Math.max(0, tables) + cached + HEAP_NOISE_BYTES, change);
     }
 
     /** Checks by the log of a start that each partition had a recent snapshot. Returns the replayed events. */

@@ -63,7 +63,11 @@ final class MetricsDepartment implements Department {
         }
         findings.compare("samples", orders, found);
         List<String> firing = api.get("/api/v2/alerts").json().findValuesAsText("instance");
-        findings.compare("alerts", Map.of(pod(day, 0), 1L), Findings.counts(firing.stream()));
+        // A node takes a jump of the clock for an outage, after which the last day's alert may wait to resolve.
+        findings.compare(
+                "alerts",
+                Map.of(pod(day, 0), 1L),
+                Findings.counts(firing.stream().filter(pod -> !pod.equals(pod(day.plus(-1), 0)))));
     }
 
     /** The last minute of a pod, in OTLP. */

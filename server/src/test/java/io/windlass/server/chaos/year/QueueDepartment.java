@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Each customer causes four jobs, which must be done once. A mail succeeds, an invoice fails once, an export becomes a
@@ -43,11 +42,11 @@ final class QueueDepartment implements Department {
         for (int customer : day.joining()) {
             FAILURES.keySet().stream().sorted().forEach(kind -> batch.add(job(kind, customer, day)));
         }
-        // The producer sends its last batch again, as after a crash.
-        api.post(
-                "/v1/topics/jobs/messages",
-                "{'messages':%s}",
-                Stream.concat(lastBatch.stream(), batch.stream()).toList());
+        send(batch);
+        if (!lastBatch.isEmpty()) {
+            // A retry stores nothing, also days later.
+            send(lastBatch);
+        }
         lastBatch = batch;
         poll("dying-" + day.number(), 2);
         drain("worker-" + day.number());
@@ -77,6 +76,10 @@ final class QueueDepartment implements Department {
         String due = delay == 0 ? "" : ",'deliver_at':'" + day.noon().plus(Duration.ofDays(delay)) + "'";
         return "{'key':'u%d','value':'%s','message_id':'%2$s','headers':{'text':'%3$s'}%4$s}"
                 .formatted(customer, job, "x".repeat(1_000), due);
+    }
+
+    private void send(List<String> batch) {
+        api.post("/v1/topics/jobs/messages", "{'messages':%s}", batch);
     }
 
     private void drain(String worker) {

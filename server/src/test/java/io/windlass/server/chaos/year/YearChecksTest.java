@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** The checks of the year can fail. */
 class YearChecksTest {
-    private static final Footprint EARLY = new Footprint(80 << 20, 8 << 20, Map.of("accounts", 90L, "users", 15L));
+    private static final Footprint EARLY =
+            new Footprint(80 << 20, 8 << 20, Map.of("accounts", 90L, "users", 15L), Map.of());
 
     private final Findings findings = new Findings(finding -> {});
     private final GrowthLimits limits = new GrowthLimits(new BusinessDay(LocalDate.EPOCH, 364, 14, 5), findings);
@@ -24,14 +25,14 @@ class YearChecksTest {
 
     @Test
     void aCustomerWhoHasLeftMayKeepAnAccountButNoProfile() {
-        limits.checkMemory(EARLY, new Footprint(80 << 20, 8 << 20, Map.of("accounts", 135L, "users", 60L)));
+        limits.checkMemory(EARLY, new Footprint(80 << 20, 8 << 20, Map.of("accounts", 135L, "users", 60L), Map.of()));
 
         assertFound("WRONG growth of users");
     }
 
     @Test
     void bytesWithoutRowsAreALeak() {
-        limits.checkMemory(EARLY, new Footprint(100 << 20, 16 << 20, EARLY.rows()));
+        limits.checkMemory(EARLY, new Footprint(100 << 20, 16 << 20, EARLY.rows(), Map.of()));
 
         assertFound("WRONG growth of the tables", "WRONG growth of the heap");
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 /** {@code scripts/chaos year}. Exit codes: 0 nothing was found, 1 something was, 2 no run. */
 public final class YearMain {
     private static final String USAGE =
-            "usage: scripts/chaos year [--customers 2..40] [--stride 1..14] [--days 1..365] [--seed S]";
+            "usage: scripts/chaos year [--customers 2..40] [--stride 2..14] [--days 1..365] [--seed S]";
     private static final int CUSTOMERS_MAX = 40;
 
     private YearMain() {}
@@ -49,7 +49,7 @@ public final class YearMain {
         Map<String, Long> options = Invocation.read(arguments, usual, USAGE);
         return new YearCampaign.Size(
                 within(options.get("--days"), 1, BusinessDay.YEAR),
-                within(options.get("--stride"), 1, BusinessDay.STRIDE_MAX),
+                within(options.get("--stride"), 2, BusinessDay.STRIDE_MAX),
                 within(options.get("--customers"), 2, CUSTOMERS_MAX),
                 options.get("--seed"));
     }
