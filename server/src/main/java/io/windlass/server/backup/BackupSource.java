@@ -20,8 +20,10 @@ import io.windlass.server.files.DataFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,13 +56,21 @@ final class BackupSource implements ReadableDisk {
      * @param peers empty for a node without any
      */
     static BackupSource of(FileView files, ObjectStores stores, Optional<FileCalls> peers) throws IOException {
+        return of(files, stores, peers, EnumSet.allOf(GroupKind.class));
+    }
+
+    /** Finds the holders for some groups. The partitions of the others cannot be read, and may be down. */
+    static BackupSource of(FileView files, ObjectStores stores, Optional<FileCalls> peers, Set<GroupKind> groups)
+            throws IOException {
         BackupSource source = new BackupSource(files, stores);
         if (peers.isPresent()) {
             source.greet(peers.get());
         }
         source.readGroups();
         for (int partition : partitions(source)) {
-            source.holders.choose(partition);
+            if (groups.contains(GroupKind.having(partition))) {
+                source.holders.choose(partition);
+            }
         }
         return source;
     }

@@ -19,6 +19,7 @@ import io.windlass.server.partitions.Restore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -67,8 +68,14 @@ public final class NodeStorage {
         this.schedule =
                 new BackupSchedule(store.schedule(), store.stores(), sources, isInCharge, System::currentTimeMillis);
         this.shippers = Stream.of(GroupKind.values())
-                .map(group -> new LogShipper(group, store, sources, isInCharge, schedule::replace))
+                .map(group -> new LogShipper(group, store, () -> source(group), isInCharge, schedule::replace))
                 .toList();
+    }
+
+    /** The files of one group, and those of money, which have the id of the cluster. */
+    private BackupSource source(GroupKind group) throws IOException {
+        return BackupSource.of(
+                files, config.store().stores(), peers.map(calls -> calls), EnumSet.of(group, GroupKind.MONEY));
     }
 
     /** The data directory as partitions use it. */

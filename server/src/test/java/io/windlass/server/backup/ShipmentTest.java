@@ -131,6 +131,25 @@ class ShipmentTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void moneyIsShippedWhileTheNodesOfAnotherGroupAreDown() throws IOException {
+        String[] settings = shipping("systems=wallet,queue", "peers.replicas=1").toArray(String[]::new);
+        try (PlacedNodes nodes = new PlacedNodes(place, 3, settings)) {
+            new Books(nodes.client(1)).open();
+            Await.until(() -> nodes.client(1).put("/v1/topics/jobs", "{}").status() < 300);
+            Await.until(() -> !repository().ids().isEmpty());
+            int money = nodes.cluster(1).at("/partitions/0/replicas/0").asInt();
+            int queue = nodes.cluster(1).at("/partitions/1/replicas/0").asInt();
+            Await.until(() -> nodes.client(money).get("/v1/topics/jobs").status() == 200);
+            nodes.stop(queue);
+            nodes.stop(money);
+            nodes.start(money);
+
+            assertEquals(money, payAndShip(nodes, List.of(money), 0));
+        }
+    }
+
     /** Returns the one node that has a lag. */
     private int payAndShip(PlacedNodes nodes, List<Integer> running, int number) {
         Books books = new Books(nodes.client(running.get(0)));
