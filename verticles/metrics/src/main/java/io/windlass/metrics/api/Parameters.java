@@ -26,7 +26,6 @@ final class Parameters {
     static final String ENCODING = "Content-Encoding";
 
     private static final String HEADER = "header:";
-    private static final int COUNT_MAX = 1_024;
     private static final double SECONDS_MAX = Long.MAX_VALUE / 1e6;
     private static final long MILLIS = 1_000;
 
@@ -40,7 +39,8 @@ final class Parameters {
     Parameters(String query, String form) {
         for (String text : List.of(form, query)) {
             try {
-                new QueryStringDecoder(text, StandardCharsets.UTF_8, false, COUNT_MAX)
+                // The decoder would silently drop what follows a number sign, or exceeds its maximum.
+                new QueryStringDecoder(text.replace("#", "%23"), StandardCharsets.UTF_8, false, Integer.MAX_VALUE)
                         .parameters()
                         .forEach((name, all) -> values.computeIfAbsent(name, any -> new ArrayList<>())
                                 .addAll(all));

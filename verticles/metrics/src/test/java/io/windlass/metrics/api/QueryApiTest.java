@@ -237,4 +237,27 @@ class QueryApiTest {
 
         assertEquals(3, stores.of(0).cardinality().series());
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"&", ";"})
+    void tooManyParametersAreRefusedAndNoneIsDropped(String separator) {
+        String most = ("match[]=load" + separator).repeat(1_023) + "end=5";
+        Parameters forwarded = new Parameters(form(most).encoded(), "");
+
+        assertEquals(Optional.of(5_000L), forwarded.time("end"));
+        assertEquals(1_023, forwarded.all("match[]").size());
+        assertThrows(QueryException.class, () -> form("start=1" + separator + most));
+    }
+
+    @Test
+    void aNumberSignDoesNotEndAForm() {
+        Parameters parameters = form("query=load # in percent\n * 100&time=5");
+
+        assertEquals("load # in percent\n * 100", parameters.needed("query"));
+        assertEquals(Optional.of(5_000L), parameters.time("time"));
+    }
+
+    private static Parameters form(String body) {
+        return new RawParameters("", body, "", "", "", "").parse();
+    }
 }
