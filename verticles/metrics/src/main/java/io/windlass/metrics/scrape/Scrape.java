@@ -135,6 +135,8 @@ public final class Scrape {
             known = new HashMap<>();
         }
         round++;
+        // A page that has lacked memory was counted, but not reported.
+        counts = new Counts();
         counts.bytes = page.bytes();
         holder = holder == null ? store.memory().holderOf(target.labels()) : holder;
         SampleBatch batch = batch(store, arrival);

@@ -11,6 +11,7 @@ import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Selectors;
 import io.windlass.metrics.scrape.job.Jobs;
 import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
@@ -230,5 +231,17 @@ class ScrapeTest {
     void samplesWithTimestampsInSecondsAreReported() throws IOException {
         assertTrue(page(0, "a 1 " + NOW / 1_000 + "\nb 1\n").startsWith("1 samples are older than the retention"));
         assertEquals(List.of("1.0", "1.0"), values("{__name__=~'a|b|up'}"));
+    }
+
+    @Test
+    void aPageThatLackedMemoryDoesNotCountTowardsTheNext() throws IOException {
+        scrape.change(Jobs.target("{targets: ['a:1'], sample_limit: 1}"));
+        Arrival full = Arrival.uncounted();
+        full.close();
+        assertThrows(NoRoomException.class, () -> scrape.succeeded(store, new Scrape.Page("a 1\n", ""), NOW, 5, full));
+
+        page(1, "a 2\n");
+
+        assertEquals(List.of("1.0"), values("scrape_samples_scraped"));
     }
 }
