@@ -110,10 +110,12 @@ final class GroupRun {
      * @return the time of the evaluation, from which the next interval counts
      */
     long evaluate(long due) {
-        long now = health.isEmpty() ? lastRecorded(due).orElse(due) : due;
+        long recordedAt = health.isEmpty() ? lastRecorded(due).orElse(due) : due;
         TenantRules.Ports ports = owner.ports;
         long timeout = Math.min(TIMEOUT_MILLIS_MAX, Math.max(TIMEOUT_MILLIS_MIN, group.intervalMillis()));
         for (Rule rule : group.rules()) {
+            // An alert is about the present, unless it needs the samples that its group has recorded earlier.
+            long now = recordedAt != due && (rule.recording() || chains.readsRecorded(rule)) ? recordedAt : due;
             long start = System.nanoTime();
             BooleanSupplier isLate = () -> !isCurrent() || System.nanoTime() - start > timeout * 1_000_000;
             String error;
@@ -136,7 +138,7 @@ final class GroupRun {
             ports.meters().failedEvaluations.add(error.isEmpty() ? 0 : 1);
             ports.meters().evaluations.increment();
         }
-        return now;
+        return recordedAt;
     }
 
     /**

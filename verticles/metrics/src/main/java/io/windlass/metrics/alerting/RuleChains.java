@@ -38,6 +38,11 @@ final class RuleChains {
                 && List.of(reader.expr().split("[^\\w:]+", -1)).contains(writer.record());
     }
 
+    /** Whether a rule reads a metric that its group records. */
+    boolean readsRecorded(Rule rule) {
+        return group.rules().stream().anyMatch(other -> reads(rule, other));
+    }
+
     /** Notes the samples of a rule, and the end of the other series of {@code before}. */
     void note(Rule rule, long time, Map<Labels, Series> samples, Set<Labels> before) {
         if (group.rules().stream().anyMatch(other -> reads(other, rule))) {

@@ -71,4 +71,25 @@ class TakeOverTest {
         watched.begin();
         assertEquals(first / 1e3 + 3_600, watched.last("__name__", "cost"));
     }
+
+    @Test
+    void newAlertsOfAnHourlyGroupSeeThePresentAndWhatTheGroupHasRecorded() {
+        String group = "{name: g, interval: 1h, rules: [{record: cost, expr: vector(1)}%s]}";
+        Watched watched = new Watched();
+        watched.rules(group.formatted(""));
+        long first = watched.now() / 1_000;
+        watched.begin();
+        watched.outage(1_800);
+
+        watched.rules(group.formatted(", {alert: Past, expr: 'vector(time()) <= " + first + "'}"
+                + ", {alert: Present, expr: 'vector(time()) > " + first + "'}, {alert: Costly, expr: cost}"));
+        watched.begin();
+
+        assertEquals(
+                List.of("Costly", "Present"),
+                watched.board().alerts.values().stream()
+                        .map(Alert::name)
+                        .sorted()
+                        .toList());
+    }
 }
