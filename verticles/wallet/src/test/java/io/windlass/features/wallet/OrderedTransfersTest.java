@@ -18,16 +18,27 @@ class OrderedTransfersTest {
         "hotel:h1, h1:3czk8la6eqpee-f1",
         "payments:owed:USD, payments:472-0-0"
     })
-    void onlyForceReversesATransferOfAStayOrAPayment(String account, String id) {
+    void onlyForceReversesAWholeTransferOfAStayOrAPayment(String account, String id) {
         wallet.open(account, "system", "affinity", true);
         wallet.transfer(id, in(1), account, "3.00");
         wallet.transfer(id, account, in(2), "1.00");
 
         has(reverse(id, in(1)), "invalid-field force");
         has(reverse(id, account), "invalid-field force");
+        has(reverse(id, in(1), "amount", "3.0"), "invalid-field force");
         has(reverse(id, in(1), "force", true), "SUCCEEDED");
         has(reverse(id, in(1)), "idempotency-mismatch");
         wallet.stands(in(1), "10.00", "0.00", "0.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hotel:h1, h1:3czk8la6eqpee-1", "payments:owed:USD, payments:472-0-0"})
+    void aPartGoesBackWithoutForce(String account, String id) {
+        wallet.open(account, "system", "affinity", true);
+        wallet.transfer(id, in(1), account, "3.00");
+
+        has(reverse(id, in(1), "amount", "2.99"), "SUCCEEDED");
+        wallet.stands(in(1), "9.99", "0.00", "0.00");
     }
 
     @ParameterizedTest

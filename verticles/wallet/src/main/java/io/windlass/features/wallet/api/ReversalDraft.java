@@ -42,7 +42,7 @@ final class ReversalDraft {
             FieldType.INVALID_FIELD,
             ForcedReversal.FIELD.name(),
             "this transfer belongs to a stay or a payment, which could refund it again:"
-                    + " cancel or refund that instead, or pay goodwill with a new transfer."
+                    + " cancel or refund that instead, or reverse a smaller amount as goodwill."
                     + " force corrects only the accounts");
 
     private final Request request;
@@ -113,12 +113,21 @@ final class ReversalDraft {
 
     /** Earlier versions reversed such transfers, so a retry still gets its first answer. */
     private Step<Wallets, Answer> unlessOrdered(Optional<Paid> paid, int partitions) {
-        if (paid.isEmpty() || ForcedReversal.isWanted(request) || !OwnedNames.isOrdered(paid.get().transfer)) {
+        if (paid.isEmpty()
+                || ForcedReversal.isWanted(request)
+                || !OwnedNames.isOrdered(paid.get().transfer)
+                || !isWhole(paid.get())) {
             return ofTransfer(paid);
         }
         return new RemotePayers.FindUse(paid.get().transfer.to().name(), id.value())
                 .inAny(partitions)
                 .then(isRetry -> isRetry ? ofTransfer(paid) : Plan.refuse(ORDERED));
+    }
+
+    private boolean isWhole(Paid paid) {
+        return amount.isEmpty()
+                || Amounts.positive(WalletFields.PART.name(), amount.get(), paid.money)
+                        .equals(Read.good(paid.transfer.amount()));
     }
 
     private Step<Wallets, Answer> ofTransfer(Optional<Paid> paid) {
