@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /** The parameters of a request as text, which the event loop takes and a worker parses. */
 record RawParameters(String query, String form, String type, String encoding, String tags, String route) {
-    private static final String FORM = "application/x-www-form-urlencoded";
+    static final String FORM = "application/x-www-form-urlencoded";
     private static final int COUNT_MAX = 1_024;
 
     static RawParameters of(HttpServerRequest request, byte[] body) {

@@ -136,6 +136,9 @@ public final class ScrapeApi {
                 throw job.config().invalid("job_name", "a single job has it: DELETE /v1/scrapes/" + job.name());
             }
         }
+        if (config.file().has("remote_write")) {
+            file(texts).ifPresent(config::checkReplaces);
+        }
         notes.putFile(asked.tenant(), asked.version(), config.file().node().toString(), isSet(asked, "dry_run"));
         duty.read(asked.tenant());
         ObjectNode answer = summary(config);

@@ -143,6 +143,11 @@ public final class StoreApi {
         parameters.needed("match[]");
         // A misspelt start or end would delete all samples of the series.
         parameters.refuseOthers(List.of("match[]", "start", "end"));
+        String body = new String(asked.body(), StandardCharsets.UTF_8).strip();
+        if (!parameters.header(Parameters.TYPE).startsWith(RawParameters.FORM)
+                && !List.of("", "{}", "null").contains(body)) {
+            throw QueryException.badData("the body is not a form: send match[], start and end as URL parameters");
+        }
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         SampleStore store = stores.of(asked.tenant());

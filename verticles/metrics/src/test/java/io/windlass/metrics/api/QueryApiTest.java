@@ -15,6 +15,7 @@ import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -259,5 +260,20 @@ class QueryApiTest {
 
     private static Parameters form(String body) {
         return new RawParameters("", body, "", "", "", "").parse();
+    }
+
+    @Test
+    void aDeletionWithItsTimesInJsonDeletesNothing() throws IOException {
+        assertThrows(QueryException.class, () -> delete("application/json", "{\"end\":5}"));
+        assertEquals(3, stores.of(0).cardinality().series());
+
+        assertEquals(ApiAnswer.DONE, delete("application/json", "{}"));
+        assertEquals(ApiAnswer.DONE, delete("application/x-www-form-urlencoded", "match[]=load"));
+    }
+
+    private ApiAnswer delete(String type, String body) throws IOException {
+        Parameters parameters = new Parameters("match[]=load", "").withHeader(Parameters.TYPE, type);
+        return new StoreApi(stores, new MetricMetadata(stores.room().memory()), null)
+                .delete(new ApiRequest(0, List.of(), parameters, body.getBytes(StandardCharsets.UTF_8)));
     }
 }

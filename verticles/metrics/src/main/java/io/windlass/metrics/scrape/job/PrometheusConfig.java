@@ -76,6 +76,14 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<RemoteWriteTarget> des
         return new PrometheusConfig(jobs, destinations, file);
     }
 
+    /** Refuses this file if a mistake in it would end a destination of {@code old}, and so drop its queue. */
+    public void checkReplaces(PrometheusConfig old) {
+        Set<String> ended = new HashSet<>();
+        old.destinations.forEach(one -> ended.add(one.name()));
+        destinations.forEach(one -> ended.remove(one.name()));
+        RemoteWriteTarget.checkRemoved(file, ended);
+    }
+
     private static JobDefaults global(Section global) {
         JobDefaults defaults = JobDefaults.OF_FILES.with(global);
         if (Globals.read(global).externalLabels().values().stream().anyMatch(value -> value.contains("$"))) {

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -56,6 +57,26 @@ public record RemoteWriteTarget(
         return List.copyOf(all.values());
     }
 
+    /** Refuses a file that still has one of the {@code ended} destinations, as a faulty entry. */
+    static void checkRemoved(Section file, Set<String> ended) {
+        JsonNode entries = file.node().path(MEMBER);
+        if (!ended.isEmpty() && file.has(MEMBER) && !entries.isArray()) {
+            throw file.invalid(MEMBER, "it has to be a list");
+        }
+        for (JsonNode entry : entries) {
+            String url = Urls.masked(entry.path("url").asText());
+            if (ended.contains(queueName(entry.path("name").asText(url)))) {
+                throw QueryException.badData(
+                        "the file would stop a remote_write that works: " + String.join("; ", file.warnings()));
+            }
+        }
+    }
+
+    private static String queueName(String nameOrUrl) {
+        return UUID.nameUUIDFromBytes(nameOrUrl.getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
     private static RemoteWriteTarget read(Section entry, Map<String, String> external, LongConsumer memory) {
         for (String name :
                 List.of("queue_config", "metadata_config", "send_exemplars", "round_robin_dns", "protobuf_message")) {
@@ -66,9 +87,7 @@ public record RemoteWriteTarget(
         String url = HttpConfig.url(entry, "url");
         Relabeling steps = Relabeling.read(entry, "write_relabel_configs", memory);
         RemoteWriteTarget read = new RemoteWriteTarget(
-                UUID.nameUUIDFromBytes(
-                                entry.text("name").orElse(Urls.masked(url)).getBytes(StandardCharsets.UTF_8))
-                        .toString(),
+                queueName(entry.text("name").orElse(Urls.masked(url))),
                 url,
                 HttpConfig.plainHeaders(entry.section("headers")),
                 HttpConfig.read(entry),

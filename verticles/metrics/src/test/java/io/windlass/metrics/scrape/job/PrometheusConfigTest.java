@@ -107,4 +107,29 @@ class PrometheusConfigTest {
                 List.of("remote_write: an entry gets no samples: [0].sigv4: there is no such field"),
                 config.file().warnings());
     }
+
+    @Test
+    void aMistakeDoesNotDropTheQueueOfAWorkingRemoteWrite() {
+        for (String mistake : List.of(
+                "[{url: 'http://a/w', bearer_token: '<secret>'}]",
+                "[{url: 'http://a/w', headers: {X-Key: '<secret>'}}]",
+                "[{url: 'http://a/w', remote_timout: 1m}]",
+                "[{name: b, url: 'b/w'}]",
+                "{url: 'http://a/w'}",
+                "<ignored>")) {
+            assertThrows(QueryException.class, () -> replaceRemoteWrite(mistake), mistake);
+        }
+    }
+
+    @Test
+    void aRemoteWriteCanBeRemovedBesideAFaultyOne() {
+        replaceRemoteWrite("[{url: 'http://a/w'}, {url: 'http://c/w', sigv4: {}}]");
+        replaceRemoteWrite("[]");
+        replaceRemoteWrite("");
+    }
+
+    private static void replaceRemoteWrite(String entries) {
+        read("remote_write: " + entries)
+                .checkReplaces(read("remote_write: [{url: 'http://a/w'}, {name: b, url: 'http://b/w'}]"));
+    }
 }
