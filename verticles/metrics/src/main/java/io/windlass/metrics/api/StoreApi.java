@@ -9,6 +9,7 @@ import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Selectors;
 import io.windlass.metrics.tsdb.Cardinality;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleStore;
@@ -152,6 +153,9 @@ public final class StoreApi {
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         SampleStore store = stores.of(asked.tenant());
         List<List<Matcher>> selectors = QueryApi.selectors(parameters, bytes -> {});
+        if (parameters.all("match[]").stream().anyMatch(Selectors::hasTiming)) {
+            throw QueryException.badData("a deletion takes neither offset nor @: set start and end");
+        }
         String at = parameters.header(ApiForwarder.BEGUN_AT);
         for (int i = 0; i < selectors.size(); i++) {
             if (at.isEmpty()) {

@@ -230,7 +230,8 @@ class QueryApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"start=7d", "ned=1000", "to=1000", "match=other"})
+    @ValueSource(
+            strings = {"start=7d", "ned=1000", "to=1000", "match=other", "match[]=load offset 1d", "match[]=load @ 5"})
     void aDeletionThatIsNotUnderstoodDeletesNothing(String mistake) throws IOException {
         StoreApi store = new StoreApi(stores, new MetricMetadata(stores.room().memory()), null);
 

@@ -18,18 +18,23 @@ public final class Selectors {
      * @throws QueryException if the text is not a selector
      */
     public static List<Matcher> parse(String text) {
-        return parse(text, Matchers.limit());
+        return parse(text, Matchers.limit()).matchers();
     }
 
     /** The selectors of one request; {@code memory} gets their bytes. */
     public static List<List<Matcher>> parseAll(List<String> texts, LongConsumer memory) {
         LongConsumer shared = Matchers.limit().andThen(memory);
-        return texts.stream().map(text -> parse(text, shared)).toList();
+        return texts.stream().map(text -> parse(text, shared).matchers()).toList();
     }
 
-    private static List<Matcher> parse(String text, LongConsumer memory) {
+    /** Whether a selector has {@code offset} or {@code @}, which its conditions leave out. */
+    public static boolean hasTiming(String text) {
+        return !parse(text, Matchers.limit()).timing().equals(Timing.NOW);
+    }
+
+    private static Expression.Selector parse(String text, LongConsumer memory) {
         if (Parser.parse(text, DurationParser.Scope.UNKNOWN, memory, false) instanceof Expression.Selector selector) {
-            return selector.matchers();
+            return selector;
         }
         throw QueryException.badData("invalid parameter \"match[]\": it has to be a selector");
     }
