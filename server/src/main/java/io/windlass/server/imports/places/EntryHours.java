@@ -2,6 +2,7 @@ package io.windlass.server.imports.places;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.windlass.features.places.PlacesFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,7 +19,8 @@ final class EntryHours {
     /** The hours as one text. */
     static Optional<String> of(Entry entry, ColumnMap columns) {
         return columns.names(BusinessField.HOURS).stream()
-                .map(name -> entry.at(name).stream().flatMap(EntryHours::rules).collect(Collectors.joining("; ")))
+                .map(name -> entry.at(name).stream().flatMap(EntryHours::rules).toList())
+                .map(PlacesFeature::joinHours)
                 .filter(text -> !text.isEmpty())
                 .findFirst();
     }

@@ -13,13 +13,16 @@ final class HoursSpelling {
 
     private static final Pattern SPACE = Pattern.compile("[\\u00a0\\u2009\\u202f\\t ]+");
     private static final Pattern DASH = Pattern.compile("(?i)[\\p{Pd}\\u2212~\\uff5e]|(?<![a-z])to(?![a-z])");
-    private static final Pattern NEXT_RULE = Pattern.compile(" ?[;\\r\\n][;\\r\\n ]*");
+    private static final Pattern NEXT_RULE = Pattern.compile(" ?;[; ]*");
     private static final Pattern WHOLE_DAY = Pattern.compile("(?i)(open )?24 hours");
 
     private static final Pattern WEEKDAY =
             Pattern.compile("(?i)(?<![a-z])(mo(n|nd|nday)?|tu(e|es|esday)?|we(d|dnesday)?"
                     + "|th(u|ur|urs|ursday)?|fr(i|iday)?|sa(t|turday)?|su(n|nday)?)"
                     + "(?![a-z])\\.?( ?:)?");
+
+    /** A form leaves the times of a day blank, as in {@code Sun:}. The grammar would read that as all day. */
+    private static final Pattern BLANK_DAY = Pattern.compile("(?i)(?<=[a-z.]):(?=\\s*(?:;|$))");
 
     /** Captures hours, minutes and am/pm. */
     private static final String TIME = "([0-9]{1,2})(?:[:.]([0-9]{1,2}))?(?: ?([ap])\\.?m\\.?)?";
@@ -79,10 +82,17 @@ final class HoursSpelling {
     static Optional<String> of(String text) {
         String plain = DASH.matcher(SPACE.matcher(text).replaceAll(" ")).replaceAll("-");
         String whole = WHOLE_DAY.matcher(plain).replaceAll("00:00-24:00");
-        String named = WEEKDAY.matcher(whole).replaceAll(HoursSpelling::weekday);
+        String filled = BLANK_DAY.matcher(whole).replaceAll(" unknown");
+        String named = WEEKDAY.matcher(filled).replaceAll(HoursSpelling::weekday);
         String joined =
                 TIMES_APART.matcher(DAYS_APART.matcher(named).replaceAll(" ")).replaceAll(",");
-        String rules = NEXT_RULE.matcher(joined).replaceAll(";").strip();
+        String rules = NEXT_RULE
+                .matcher(HoursList.join(joined.lines()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .toList()))
+                .replaceAll(";")
+                .strip();
         int start = rules.startsWith(";") ? 1 : 0;
         int end = Math.max(start, rules.length() - (rules.endsWith(";") ? 1 : 0));
         String days = rules.substring(start, end);

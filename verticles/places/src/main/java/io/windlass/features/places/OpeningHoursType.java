@@ -21,8 +21,8 @@ final class OpeningHoursType implements FieldType<String> {
             text = days.entrySet().stream()
                     .map(day -> day.getKey() + " " + times(day.getValue()))
                     .collect(Collectors.joining("; "));
-        } else if (raw instanceof List<?> rules) {
-            text = rules.stream().map(String::valueOf).collect(Collectors.joining("; "));
+        } else if (raw instanceof List<?> rules && rules.size() <= CHARS_MAX) {
+            text = HoursList.join(rules.stream().map(String::valueOf).toList());
         }
         return text instanceof String hours && hours.length() <= CHARS_MAX
                 ? Read.good(hours)

@@ -112,6 +112,11 @@ public final class PlacesFeature
         return NewBusiness.REQUEST.fields();
     }
 
+    /** The text that a business stores for a list of opening hours. */
+    public static String joinHours(List<String> rules) {
+        return HoursList.join(rules);
+    }
+
     /** The id of a business that was sent without one, so that a retry creates no duplicate. */
     public static String derivedId(String name, long latitude, long longitude, String address) {
         String all = name + "|" + latitude + "|" + longitude + "|" + address;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.geo.Coordinates;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.field.Read;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -103,6 +104,8 @@ class OpeningHoursTest {
     @ValueSource(
             strings = {
                 "Mo 10:00+",
+                "Mon: ; Tue: 9am-5pm",
+                "Tue-Sun: 9am-5pm\nMon:",
                 "Mo 08:00-11:00+",
                 "sunrise-sunset",
                 "Mo 10:00-14:00 \"by appointment\"",
@@ -128,6 +131,24 @@ class OpeningHoursTest {
                 Stream.of("05T03:00", "05T10:00", "05T13:00", "05T15:00", "11T10:00", "11T15:00")
                         .filter(time -> at(hours, time, ZONE, ZONE) != Opening.CLOSED)
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Mo-Sa 11:00-14:00/Mo-Th 17:00-21:00/Fr,Sa 17:00-23:00 | OPEN",
+                "Sat-Mon: 11am-2pm/Tue: closed/Sat-Mon: 5pm-10pm | OPEN",
+                "Mo 11:00-14:00/Mo 17:00-21:00/Jul 05 17:00-19:00 | CLOSED",
+                "Mo-Su 09:00-21:00/Mo 08:00-11:00/Mo 17:00-21:00 | CLOSED",
+                "Mo-Sa 11:00-14:00/Mo 17:00-21:00 | CLOSED"
+            })
+    void itemsAndLinesAddUpIfOneWouldOtherwiseNeverHold(String rules, Opening atNoon) {
+        var listed = (Read.Good<String>) new OpeningHoursType().read("hours", List.of(rules.split("/", -1)));
+        for (String hours : List.of(listed.value(), rules.replace("/", "\r\n"))) {
+            assertEquals(atNoon, at(hours, "05T12:00", ZONE, ZONE), hours);
+            assertEquals(Opening.OPEN, at(hours, "05T18:00", ZONE, ZONE), hours);
+        }
     }
 
     /** Epiphany is a holiday in all of Austria, and in parts of Germany. */
