@@ -175,7 +175,7 @@ class LeaderboardBackendIT {
     }
 
     private static List<String> friends(Client client, String id) {
-        String users = "{\"users\":[\"u1\",\"u3\",\"u10\",\"nobody\",\"u8\"]}";
+        String users = "{\"users\":[\"u1\",\"u3\",\"u10\",\"nobody\",\"u8\",\"u3\"]}";
         List<String> friends = new ArrayList<>();
         client.post(path(id) + "/members", users)
                 .expect(200)

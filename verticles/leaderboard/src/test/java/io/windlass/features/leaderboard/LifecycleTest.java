@@ -212,6 +212,16 @@ class LifecycleTest {
     }
 
     @Test
+    void aStepThatAnEarlierReleaseIgnoredCanBeCreatedAgainAndSet() {
+        String reset = "0 0/6 * * *";
+        group.submit(new Verb.Intent<>(
+                Route.of(0, "race"), new OpenLeaderboard(0, Leaderboard.Rules.USUAL, 0, "race", reset)));
+
+        has(JsonText.of(group.call("POST /v1/leaderboards", "id", "race", "reset", reset)), reset);
+        has(JsonText.of(group.call("PUT " + SETTINGS, "id", "race", "reset", reset)), "0 0-23/6 * * *");
+    }
+
+    @Test
     void theWinnersAndTheRowsOfALeaderboardInRedisAreFoundWithoutRedis() {
         Leaderboard.Rules rules = new Leaderboard.Rules(Operator.SET, Tie.SHARED, RankedBy.ENGINE);
         group.submit(new Verb.Intent<>(Route.of(0, "race"), new OpenLeaderboard(0, rules, 0, "race", "")));

@@ -109,7 +109,8 @@ record OutsideRanks(Request request, SortedSets sets, String set, boolean isAsce
     }
 
     Finding<Leaderboards> among() {
-        List<String> users = request.get(LeaderboardFields.USERS);
+        List<String> users =
+                request.get(LeaderboardFields.USERS).stream().distinct().toList();
         return later(onRead -> sets.find(request.tenant(), set, users, onRead), (List<Member> members) -> {
             List<Entry> entries = members.stream().map(one -> entry(0, one)).toList();
             List<Entry> ranked = Entry.fromTheTop(entries, isAscending);

@@ -143,6 +143,7 @@ public final class LeaderboardFields {
     private static Read<String> reset(String name, Object raw) {
         return raw instanceof String text
                         && text.length() <= RESET_CHARS_MAX
+                        && Cron.numbered(text).length() <= RESET_CHARS_MAX
                         && Cron.read(Cron.numbered(text)).isPresent()
                 ? Read.good(Cron.numbered(text))
                 : Read.bad(FieldType.INVALID_FIELD, name, name + " must be a cron expression, for example 0 0 1 * *");

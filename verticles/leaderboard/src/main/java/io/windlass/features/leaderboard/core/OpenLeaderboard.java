@@ -101,7 +101,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
         return new Differences()
                 .compare("operator", rules.operator(), other.operator())
                 .compare("tie", rules.tie(), other.tie())
-                .compare("reset", reset, state.resetOf(existing))
+                .compare("reset", Cron.numbered(reset), Cron.numbered(state.resetOf(existing)))
                 .compare("partition", rules.isSpread(), other.isSpread())
                 .compare(
                         "ranges",

@@ -31,6 +31,9 @@ public record Cron(long minutes, long hours, long days, long months, long weekda
     /** The 29th of February may be eight years away. */
     private static final int DAYS_MAX = 8 * 366;
 
+    /** Where a step ends in each field. The week ends on Saturday. */
+    private static final List<Integer> LAST_VALUES = List.of(59, 23, 31, 12, 6);
+
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /** Parses a cron expression; empty if it is invalid or never matches. */
@@ -54,12 +57,19 @@ public record Cron(long minutes, long hours, long days, long months, long weekda
         return cron.after(0).isPresent() ? Optional.of(cron) : Optional.empty();
     }
 
-    /** Replaces the names of months and weekdays by their numbers, which every release reads. */
+    /**
+     * Respells an expression in the form that every release reads: names become numbers, and {@code 0/15} becomes
+     * {@code 0-59/15}. {@link #read} runs at replay, so it must go on reading a stored {@code 0/15} as 0.
+     */
     public static String numbered(String text) {
         String[] parts = text.toUpperCase(Locale.ROOT).split(" ", -1);
         if (parts.length == 5) {
             parts[3] = numbered(parts[3], Month.values());
             parts[4] = numbered(parts[4].replaceAll("\\bSUN-(?!SUN)", "0-"), DayOfWeek.values());
+            parts[4] = parts[4].replaceAll("(?<=^|,)7/", "0/");
+            for (int i = 0; i < parts.length; i++) {
+                parts[i] = parts[i].replaceAll("(?<=^|,)([0-9]+)/", "$1-" + LAST_VALUES.get(i) + "/");
+            }
         }
         return String.join(" ", parts);
     }

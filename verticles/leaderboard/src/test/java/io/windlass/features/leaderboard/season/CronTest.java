@@ -70,4 +70,16 @@ class CronTest {
     void namesStandForTheirNumbers(String named, String numbered) {
         assertEquals(numbered, Cron.numbered(named));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0/15 0/6 1/10 JAN/3 *   | 0-59/15 0-23/6 1-31/10 1-12/3 *",
+                "5,30/10 9-17/4 */2 * MON/2 | 5,30-59/10 9-17/4 */2 * 1-6/2",
+                "0 0 * * SUN/3           | 0 0 * * 0-6/3"
+            })
+    void aStepAfterOneValueRunsToTheEndOfItsField(String written, String numbered) {
+        assertEquals(numbered, Cron.numbered(written));
+    }
 }
