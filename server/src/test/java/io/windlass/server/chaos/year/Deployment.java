@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 /** The nodes of the business, in the production profile and on the shifted clock. It begins as one node of 0.4.0. */
 final class Deployment implements AutoCloseable {
     static final int SNAPSHOT_EVENTS = 2_000;
-    static final int HOT_IDS = 1_024;
+    private static final int HOT_IDS = 1_024;
 
     /** Small files and caches, so that a small business fills them many times. */
     private static final List<String> SETTINGS = List.of(

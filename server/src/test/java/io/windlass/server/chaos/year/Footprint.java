@@ -2,11 +2,14 @@ package io.windlass.server.chaos.year;
 
 import static io.windlass.server.production.ProductionCluster.OPERATOR;
 
+import io.windlass.kernel.table.RowType;
 import io.windlass.server.it.harness.ShortLived;
 import io.windlass.server.production.Commands;
+import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -17,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param heapBytes the live heap after a full collection
  * @param tableBytes the part of it that the tables account for
- * @param rows the rows of each table, in all partitions
+ * @param rows the rows of each table in all partitions, without the ageing tables, whose meters count files too
  * @param logBytes the bytes that each partition has logged since the node started
  */
 record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows, Map<String, Long> logBytes) {
@@ -33,10 +36,15 @@ record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows, Map<St
                 .expect(200)
                 .body();
         Files.writeString(file, histogram + "\n" + meters);
+        Map<String, Long> rows = new HashMap<>(meter(meters, "windlass_table_rows", "table"));
+        Features.all().stream()
+                .flatMap(feature -> feature.tables().stream())
+                .filter(RowType::isAgeing)
+                .forEach(table -> rows.remove(table.name()));
         return new Footprint(
                 number(histogram.substring(histogram.lastIndexOf(' '))),
                 sum(meter(meters, "windlass_table_bytes", "partition")),
-                meter(meters, "windlass_table_rows", "table"),
+                rows,
                 meter(meters, "windlass_log_bytes_total", "partition"));
     }
 

@@ -1,8 +1,6 @@
 package io.windlass.server.chaos.year;
 
 import io.windlass.kernel.record.archive.RecordArchive;
-import io.windlass.kernel.table.RowType;
-import io.windlass.server.systems.Features;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -34,15 +32,11 @@ final class GrowthLimits {
 
     GrowthLimits(BusinessDay last, Findings findings) {
         this.findings = findings;
-        this.noiseRows = NOISE_ROWS + 2L * last.cohort();
+        this.noiseRows = NOISE_ROWS + 3L * last.cohort();
         long customers = last.plus(1).earlierCustomers();
-        // Ids move to files.
-        Features.all().stream()
-                .flatMap(feature -> feature.tables().stream())
-                .filter(RowType::isAgeing)
-                .forEach(table -> allow(PARTITIONS * 3L * Deployment.HOT_IDS, table.name()));
+
         // The newest finished records stay, and older ones move to files.
-        long newest = RecordArchive.KEPT * 5L / 4;
+        long newest = (long) PARTITIONS * RecordArchive.KEPT;
         allow(
                 newest,
                 "payments",

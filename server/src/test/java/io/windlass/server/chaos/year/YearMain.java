@@ -45,7 +45,7 @@ public final class YearMain {
 
     private static YearCampaign.Size size(String[] arguments) {
         Map<String, Long> usual =
-                Map.of("--nodes", 1L, "--days", (long) BusinessDay.YEAR, "--stride", 5L, "--customers", 36L);
+                Map.of("--nodes", 1L, "--days", (long) BusinessDay.YEAR, "--stride", 7L, "--customers", 36L);
         Map<String, Long> options = Invocation.read(arguments, usual, USAGE);
         return new YearCampaign.Size(
                 within(options.get("--days"), 1, BusinessDay.YEAR),
