@@ -55,7 +55,12 @@ final class Appends {
 
     /** Reduces {@code request} to a heartbeat, without entries or commit index. */
     AppendEntriesRequest heartbeat(AppendEntriesRequest request) {
-        return next(with(request, AppendHead.of(request).withoutCommits(), List.of()));
+        return next(emptied(request));
+    }
+
+    /** The same for a request that this member sends. */
+    static AppendEntriesRequest emptied(AppendEntriesRequest request) {
+        return with(request, AppendHead.of(request).withoutCommits(), List.of());
     }
 
     /** The refusal to send when the library refuses the request; empty if that would be wrong. */

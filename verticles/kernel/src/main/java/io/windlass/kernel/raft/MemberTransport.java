@@ -2,6 +2,7 @@ package io.windlass.kernel.raft;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
@@ -74,13 +75,23 @@ final class MemberTransport implements Transport {
             }
             Optional<RaftMessage> told = message instanceof AppendEntriesFailureResponse refusal
                     ? appends.refusal(refusal)
-                    : Optional.of(message);
+                    : Optional.of(paced(receiver, message));
             if (told.isPresent()) {
                 link.send(Member.node(receiver), writer.write(told.get(), receiver));
             }
         } catch (IOException e) {
             onError.accept(e);
         }
+    }
+
+    /** An append that repeats its entries too early becomes a heartbeat. */
+    private RaftMessage paced(String receiver, RaftMessage message) {
+        if (message instanceof AppendEntriesRequest append
+                && !append.getLogEntries().isEmpty()
+                && !supply.trySend(receiver, append.getTerm(), append.getPreviousLogIndex())) {
+            return Appends.emptied(append);
+        }
+        return message;
     }
 
     private static boolean isCandidacy(RaftMessage message) {

@@ -46,6 +46,7 @@ final class Supply {
     private final Tail tail;
     private final MessageWriter writer;
     private final Map<String, Long> matched = new HashMap<>();
+    private final Resends resends = new Resends();
     private final Library library;
     private final LongSupplier applied;
     private final Predicate<String> isVoter;
@@ -153,6 +154,13 @@ final class Supply {
                 writer.old(envelope(receiver), snapshot.getTerm(), head, new byte[0], tail.stamp(head.previous())));
     }
 
+    /** Whether the entries after {@code previous} may go out now. Commits wait for voters, so only learners pause. */
+    boolean trySend(String receiver, int inTerm, long previous) {
+        return isVoter.test(receiver)
+                || resends.trySend(
+                        receiver, inTerm, previous, library.world().clock().monotonicNanos());
+    }
+
     /** Sends the entries for {@code head}; false if a learner has to pause, or they are gone. */
     private boolean sendBehind(String receiver, int inTerm, AppendHead head) throws IOException {
         long now = library.world().clock().monotonicNanos();
@@ -161,6 +169,9 @@ final class Supply {
             return false;
         }
         long previous = head.previous();
+        if (previous > expired && !trySend(receiver, inTerm, previous)) {
+            return false;
+        }
         Optional<Frames> frames;
         try {
             frames = previous <= expired ? Optional.empty() : read(previous);

@@ -30,6 +30,8 @@ final class GroupRun {
     private Set<String> lagging = Set.of();
     private long latencyNanos = 100_000;
     private double jitter;
+    private final Map<String, Long> delays = new TreeMap<>();
+    private final Map<String, Long> sentBytes = new TreeMap<>();
     private int timeoutMillis = ReplicaLink.TIMEOUT_MILLIS;
     private Optional<ReplicaPlacement.Wanted> wanted = Optional.empty();
 
@@ -112,6 +114,16 @@ final class GroupRun {
     /** Sets the latency of every message, in milliseconds. */
     void setLatency(long millis) {
         latencyNanos = millis * VirtualTime.MILLI;
+    }
+
+    /** The bytes that all others have sent to a node. */
+    long bytesSentTo(String name) {
+        return sentBytes.getOrDefault(name, 0L);
+    }
+
+    /** Adds to the latency of the messages to one node. */
+    void delayTo(String name, long millis) {
+        delays.put(name, millis * VirtualTime.MILLI);
     }
 
     /** Nothing comes from or to a node any more. */
@@ -225,12 +237,14 @@ final class GroupRun {
         @Override
         public void send(String node, List<byte[]> message) {
             byte[] bytes = joined(message);
+            sentBytes.merge(node, (long) bytes.length, Long::sum);
             MemberRun target = members.get(node);
-            time.after((long) (latencyNanos * (1 - jitter * random.nextDouble())), () -> {
-                if (isReachable(node) && members.get(node) == target) {
-                    target.received(from, bytes);
-                }
-            });
+            time.after(
+                    delays.getOrDefault(node, 0L) + (long) (latencyNanos * (1 - jitter * random.nextDouble())), () -> {
+                        if (isReachable(node) && members.get(node) == target) {
+                            target.received(from, bytes);
+                        }
+                    });
         }
 
         @Override
