@@ -8,12 +8,12 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -112,7 +112,7 @@ public final class EvictedBatches {
     }
 
     private long day(Moment moment) {
-        return Math.max(topics.count(Counter.EVICTION_DAY), TimeUnit.NANOSECONDS.toDays(moment.timeNanos()));
+        return Math.max(topics.count(Counter.EVICTION_DAY), Duration.ofNanos(moment.timeNanos()).toDays());
     }
 
     private static List<UsedId> rows(List<Producer> producers, long day, long sequence) {
