@@ -28,9 +28,13 @@ class GroupsTest {
     void aGroupIsFoundedByItsFirstRequestAndThereAfterARestart() throws IOException {
         try (FusedNode node = new FusedNode(directory)) {
             Client http = node.client();
-            assertEquals(
-                    "# retention by default\n# tenant 0 owns the node\n# certificates name their nodes\nmoney=1\n",
-                    Files.readString(directory.resolve("groups")));
+            assertEquals("""
+                    # retention by default
+                    # tenant 0 owns the node
+                    # certificates name their nodes
+                    money=1
+                    # ran alone in format 5
+                    """, Files.readString(directory.resolve("groups")));
             read(http, 7).expect(200).has("/value", "7");
             http.get("/v1/info").has("/groups/1/name", "metrics").has("/partitions/1/partition", "3001");
         }

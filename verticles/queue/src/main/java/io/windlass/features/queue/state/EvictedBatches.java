@@ -112,7 +112,9 @@ public final class EvictedBatches {
     }
 
     private long day(Moment moment) {
-        return Math.max(topics.count(Counter.EVICTION_DAY), Duration.ofNanos(moment.timeNanos()).toDays());
+        return Math.max(
+                topics.count(Counter.EVICTION_DAY),
+                Duration.ofNanos(moment.timeNanos()).toDays());
     }
 
     private static List<UsedId> rows(List<Producer> producers, long day, long sequence) {
