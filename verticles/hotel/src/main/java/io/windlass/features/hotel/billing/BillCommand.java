@@ -219,7 +219,7 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
     record WaiveDebt(
             Reservation.Id reservation,
 
-            @Property(value = "The reason, for the log.", example = "paid in cash", min = 1, max = 200)
+            @Property(value = "The reason, for the log.", example = "insolvent", min = 1, max = 200)
             String reason)
             implements BillCommand {
         @Override
