@@ -253,9 +253,9 @@ class BillsTest {
         assertEquals(19_000, inn.posted("payments:pending:hotel:h1"));
     }
 
-    @Test
-    void anAccountOfPaymentsNeitherPaysAStayNorGetsItsRefund() {
-        String account = "payments:payable:hotel:h1";
+    @ParameterizedTest
+    @ValueSource(strings = {"payments:payable:hotel:h1", "payments:sandbox:pending:hotel:h1", "payments:owed:USD"})
+    void anAccountOfPaymentsNeitherPaysAStayNorGetsItsRefund(String account) {
         String refusal = "invalid-field account_id";
         book(5, 7, 1);
 
@@ -263,5 +263,30 @@ class BillsTest {
         has(inn.act("refund", "account_id", account), refusal);
         inn.draft(5, 7, 1);
         has(inn.pay("account_id", account), refusal);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payments:ann", "payments:payable:ann", "payments:bank:MAIN", "payments:cash:USD"})
+    void aClientsAccountWithThePrefixOfPaymentsPaysAStay(String account) {
+        book(5, 7, 1);
+
+        assertPaysAndIsRefunded(account);
+    }
+
+    @Test
+    void aTenantWithoutSellersHasNoAccountOfPayments() {
+        assertPaysAndIsRefunded("payments:bank:USD");
+    }
+
+    private void assertPaysAndIsRefunded(String account) {
+        inn.ok("PUT /v1/accounts/{account_id}", account, "currency", "USD", "kind", "external", "affinity", true);
+        inn.draft(5, 7, 1);
+
+        inn.pay("account_id", account);
+        inn.act("change", "change_id", "a", "check_out", day(8), "account_id", account);
+        assertEquals(-30_000, inn.posted(account));
+        inn.act("cancel");
+        assertEquals(0, inn.posted(account));
+        has(inn.act("refund", "account_id", account), "'refund':'0.00'");
     }
 }

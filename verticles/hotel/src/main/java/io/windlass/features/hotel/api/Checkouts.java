@@ -35,6 +35,9 @@ import java.util.function.IntFunction;
 
 /** The endpoint that pays drafts, from an account or at the payment provider. */
 final class Checkouts {
+    private static final Answer BOOKED_ACCOUNT =
+            new Malformed(FieldType.INVALID_FIELD, "account_id", "account_id must not be an account of payments");
+
     private Checkouts() {}
 
     /** A request to pay a draft from an account or by card. */
@@ -85,14 +88,16 @@ final class Checkouts {
                 id,
                 paying.accountId.orElse(PaymentOrder.HOME),
                 place -> new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket));
-        return forAccount(paying.accountId, withCommission(id, paying.accountId, request, plans.apply(pay)));
+        return forAccount(paying.accountId, request, withCommission(id, paying.accountId, request, plans.apply(pay)));
     }
 
     /** Refuses work with an account of payments, whose books would not learn of the transfer. */
-    static <T> Read<T> forAccount(Optional<String> account, T work) {
-        return account.filter(name -> name.startsWith(PaymentOrder.HOME)).isPresent()
-                ? Read.bad(FieldType.INVALID_FIELD, "account_id", "account_id must not be an account of payments")
-                : Read.good(work);
+    static Read<Plan<Hotels>> forAccount(Optional<String> account, Request request, Plan<Hotels> work) {
+        if (account.isEmpty()) {
+            return Read.good(work);
+        }
+        return Read.good(partitions -> PaymentOrder.<Hotels>isBooked(request, account.get())
+                .then(isBooked -> isBooked ? Plan.refuse(BOOKED_ACCOUNT) : work.begin(partitions)));
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */

@@ -78,10 +78,10 @@ public final class StayEndpoints {
                                 "Repeats refused refunds, also to another account")
                         .serves(
                                 Repeating.class,
-                                form -> new Verb.Submit<>(
+                                form -> new Verb.Run<>(
                                         RecordEndpoint.result(HotelDocuments.RepeatedRefund.class),
                                         successes,
-                                        request -> repeat(form.read(request)))),
+                                        request -> repeat(form.read(request), request))),
                 RecordEndpoint.post(
                                 636,
                                 PATH + "/erase-guest",
@@ -127,17 +127,18 @@ public final class StayEndpoints {
             });
             return Checkouts.forAccount(
                     asked.accountId(),
+                    request,
                     Checkouts.withCommission(id, asked.accountId(), request, partitions -> Plan.submit(intent)));
         });
     }
 
-    private static Read<Verb.Intent<Hotels>> repeat(Repeating asked) {
+    private static Read<Plan<Hotels>> repeat(Repeating asked, Request request) {
         Verb.Intent<Hotels> intent =
                 Checkouts.intent(asked.id, asked.accountId.orElse(asked.id.reservationId()), place -> {
                     Optional<TransferOrder.Party> account =
                             asked.accountId.map(name -> new TransferOrder.Party(name, place));
                     return new BillCommand.RefundAgain(asked.id, account);
                 });
-        return Checkouts.forAccount(asked.accountId, intent);
+        return Checkouts.forAccount(asked.accountId, request, partitions -> Plan.submit(intent));
     }
 }

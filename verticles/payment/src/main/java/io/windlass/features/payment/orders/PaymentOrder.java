@@ -13,6 +13,8 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -82,6 +84,11 @@ public record PaymentOrder(
     /** The answer to an order whose seller is closed. */
     public static Answer sellerClosed() {
         return Answer.rejected(PaymentRejection.SELLER_CLOSED);
+    }
+
+    /** Whether payments keep the books of an account of the wallet. */
+    public static <S> Plan.Step<S, Boolean> isBooked(Request request, String account) {
+        return BookedAccounts.contains(request, account);
     }
 
     /** The seller who gets the money. */

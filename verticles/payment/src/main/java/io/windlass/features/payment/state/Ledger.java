@@ -54,6 +54,13 @@ public final class Ledger {
     public static final String OWED = "owed:";
     public static final String WRITTEN_OFF = "written-off:";
 
+    /** The accounts whose names end in a seller. */
+    public static final List<String> OF_SELLER = List.of(PENDING, PAYABLE, WRITTEN_OFF);
+
+    /** The accounts whose names end in a currency. */
+    public static final List<String> OF_CURRENCY = List.of(
+            PROVIDER, FEES, BANK, DIFFERENCES, COSTS, SETTLED, TRANSFERRED, OPENING, EXCHANGE, UNALLOCATED, OWED);
+
     static final List<RowType<?>> TABLES = List.of(Opened.ROWS, Explained.ROWS, QuietOrder.ROWS);
 
     /** Refused transfers are retried without end. */
