@@ -53,6 +53,11 @@ final class BankFile {
                 written(row, column).ifPresent(amount -> amount.teach(mark, currency));
             }
         }
+        if (!heading.has(Column.CURRENCY)) {
+            WrittenAmount.refuseForeignSigns(
+                    amounts.stream().map(BankSigns.Sided::amount).toList(),
+                    heading.currency().or(() -> options.currency));
+        }
         this.decimal = mark.found(options.decimal);
         List<BigDecimal> values = new ArrayList<>();
         for (BankSigns.Sided sided : amounts) {

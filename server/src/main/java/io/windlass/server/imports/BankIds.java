@@ -42,7 +42,7 @@ final class BankIds {
     /** The imported transfers that no row has matched yet, by their content. */
     private final Map<String, Deque<ImportedTransfer>> earlier = new HashMap<>();
 
-    private final Set<ImportedTransfer> reversed = new HashSet<>();
+    private final Set<ImportedTransfer> reversed = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> readAccounts = new HashSet<>();
 
     BankIds(NodeApi node, BankOptions options, PrintStream err) {
@@ -61,7 +61,7 @@ final class BankIds {
         Set<ImportedTransfer> present = Collections.newSetFromMap(new IdentityHashMap<>());
         for (ImportedTransfer row : rows) {
             // Released versions did not keep a separate id.
-            if (take(content(row) + BookImport.stored(row.separateId())) || take(content(row))) {
+            if (take(row, BookImport.stored(row.separateId())) || take(row, "")) {
                 present.add(row);
             }
         }
@@ -98,7 +98,7 @@ final class BankIds {
     private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present) {
         List<ImportedTransfer> left = new ArrayList<>();
         for (ImportedTransfer row : rows) {
-            if (row.bankId().isEmpty() && !take(content(row))) {
+            if (row.bankId().isEmpty() && !take(row, "")) {
                 left.add(row);
             }
         }
@@ -128,7 +128,7 @@ final class BankIds {
         for (Resemblance one : found) {
             String trouble = "it resembles \"" + one.old.summary() + "\" of an earlier import";
             if (overlaps) {
-                requireOption(one.row, trouble);
+                options.requireSameId(one.row, trouble);
                 err.println(Book.skip(one.row.line(), trouble));
             } else {
                 err.println("line " + one.row.line() + " counts as new, although " + trouble);
@@ -173,8 +173,17 @@ final class BankIds {
         return rows.stream().map(ImportedTransfer::date).collect(Collectors.toSet());
     }
 
-    private boolean take(String content) {
-        return earlier.containsKey(content) && earlier.get(content).poll() != null;
+    private boolean take(ImportedTransfer row, String separateId) {
+        Optional<ImportedTransfer> old =
+                Optional.ofNullable(earlier.get(content(row) + separateId)).map(Deque::poll);
+        if (old.filter(reversed::contains).isPresent()) {
+            warnOfReversal(row, "to restore it, reverse that reversal");
+        }
+        return old.isPresent();
+    }
+
+    private void warnOfReversal(ImportedTransfer row, String remedy) {
+        err.println("line " + row.line() + ": \"" + row.summary() + "\" counts as known, but was reversed; " + remedy);
     }
 
     private boolean isReworded(ImportedTransfer row, List<ImportedTransfer> booked, boolean isUnique)
@@ -184,8 +193,11 @@ final class BankIds {
         for (ImportedTransfer old : booked) {
             if (Math.abs(old.date().toEpochDay() - row.date().toEpochDay()) <= days) {
                 if (!isUnique || old.amount().compareTo(row.amount()) != 0) {
-                    requireOption(
+                    options.requireSameId(
                             row, "the id " + row.bankId() + " was booked with " + old.amount() + " on " + old.date());
+                }
+                if (reversed.contains(old)) {
+                    warnOfReversal(row, "to book it, use --same-id new");
                 }
                 return true;
             }
@@ -199,18 +211,11 @@ final class BankIds {
             if ((other.line() < row.line() || present.contains(other))
                     && other.date().equals(row.date())
                     && other.amount().compareTo(row.amount()) == 0) {
-                requireOption(row, "the id " + row.bankId() + " is in line " + other.line() + " too");
+                options.requireSameId(row, "the id " + row.bankId() + " is in line " + other.line() + " too");
                 return true;
             }
         }
         return false;
-    }
-
-    private void requireOption(ImportedTransfer row, String trouble) throws UnclearFileException {
-        if (options.sameId.isEmpty()) {
-            throw new UnclearFileException(
-                    row.line(), trouble + "; use --same-id known to skip such rows, or --same-id new to book them");
-        }
     }
 
     /** A payment shares its id with its fee, and at some banks with its refund. */
@@ -262,7 +267,13 @@ final class BankIds {
                 Optional.ofNullable(one.getString("reverses"))
                         .map(byId::get)
                         .filter(old -> old.amount().compareTo(amount) == 0)
-                        .ifPresent(reversed::add);
+                        .ifPresent(old -> {
+                            // The reversal of a reversal restores the transfer.
+                            byId.put(one.getString("transaction_id"), old);
+                            if (!reversed.remove(old)) {
+                                reversed.add(old);
+                            }
+                        });
                 JsonObject metadata = one.getJsonObject("metadata");
                 Optional<LocalDate> date = DateOrder.YMD.parse(metadata.getString("date", ""));
                 boolean isRead = readAccounts.contains(one.getString("from_account"))

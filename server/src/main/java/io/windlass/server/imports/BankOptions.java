@@ -1,5 +1,6 @@
 package io.windlass.server.imports;
 
+import io.windlass.server.imports.rows.UnclearFileException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -102,6 +103,14 @@ public final class BankOptions {
         POSITIVE,
         NEGATIVE,
         INCLUDED
+    }
+
+    /** Stops at a row that may be a known payment, unless {@code --same-id} decides. */
+    void requireSameId(ImportedTransfer row, String trouble) throws UnclearFileException {
+        if (sameId.isEmpty()) {
+            throw new UnclearFileException(
+                    row.line(), trouble + "; use --same-id known to skip such rows, or --same-id new to book them");
+        }
     }
 
     boolean flips() {

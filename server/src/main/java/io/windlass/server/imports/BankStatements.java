@@ -17,6 +17,7 @@ final class BankStatements {
     private final List<String> notes = new ArrayList<>();
     private final Set<String> accounts = new TreeSet<>();
     private final List<String> skipped = new ArrayList<>();
+    private final StatementOverlap overlap = new StatementOverlap();
     private Book.Kind kind = Book.Kind.CHECKED;
 
     /** {@code format} is the name of the file's format. */
@@ -38,6 +39,7 @@ final class BankStatements {
         }
         if (opening.isPresent() && closing.isPresent()) {
             RunningBalance.check(opening.get(), entries, closing.get());
+            overlap.beginStatement(opening.get(), closing.get());
             notes.add(
                     "checked: from " + opening.get() + " to " + closing.get() + "; the opening balance is not booked");
         } else {
@@ -47,7 +49,7 @@ final class BankStatements {
             if (entry.amount().signum() == 0) {
                 skip(Book.skip(entry.line(), "it moves nothing"));
             }
-            transfers.addAll((options.flips()
+            addUnlessRepeated((options.flips()
                             ? new BankEntry(
                                     entry.line(),
                                     entry.date(),
@@ -62,12 +64,28 @@ final class BankStatements {
         }
     }
 
+    private void addUnlessRepeated(List<ImportedTransfer> rows) throws UnclearFileException {
+        for (ImportedTransfer row : rows) {
+            if (lacksChoice() || overlap.add(row) || options.sameId.equals(Optional.of(BankOptions.SameId.NEW))) {
+                transfers.add(row);
+            } else {
+                String trouble = "an earlier statement of the file has this entry too";
+                options.requireSameId(row, trouble);
+                skip(Book.skip(row.line(), trouble));
+            }
+        }
+    }
+
+    private boolean lacksChoice() {
+        return options.statement.isPresent() ? !accounts.contains(options.statement.get()) : accounts.size() > 1;
+    }
+
     void skip(String sentence) {
         skipped.add(sentence);
     }
 
     Book book() throws UnclearFileException {
-        if (options.statement.isPresent() ? !accounts.contains(options.statement.get()) : accounts.size() > 1) {
+        if (lacksChoice()) {
             throw new UnclearFileException("the file has statements of " + accounts + "; choose one with --statement");
         }
         return new Book(kind, transfers, notes, skipped);

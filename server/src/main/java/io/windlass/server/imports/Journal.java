@@ -76,6 +76,8 @@ final class Journal {
                 journal.checkDates(number, line);
             }
         }
+        WrittenAmount.refuseForeignSigns(
+                journal.entries.stream().flatMap(JournalTransaction::amounts).toList(), options.currency);
         ToIntFunction<String> marks = journal.marks();
         List<ImportedTransfer> bookings = new ArrayList<>();
         List<String> skipped = new ArrayList<>();

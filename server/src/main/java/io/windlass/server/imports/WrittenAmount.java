@@ -5,11 +5,13 @@ import io.windlass.server.imports.rows.DecimalMark;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.math.BigDecimal;
 import java.text.Normalizer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +30,10 @@ record WrittenAmount(long line, String digits, boolean isNegative, String commod
             + COMMODITY
             + "\\)?");
     private static final Map<String, String> SIGNS = Map.of("$", "USD", "€", "EUR", "£", "GBP", "¥", "JPY", "₹", "INR");
+
+    /** The signs that several currencies share, with a pattern of their codes. */
+    private static final Map<String, String> SHARED_SIGNS =
+            Map.of("$", ".*USD.*|..D|ARS|BRL|CLP|COP|CUP|CVE|DOP|MOP|MXN|NIO|TOP|UYU|WST", "¥", "JPY|CNY|CNH|RMB");
 
     static WrittenAmount of(long line, String text) throws UnclearFileException {
         String usual = Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\u2212\u2013]", "-");
@@ -50,6 +56,32 @@ record WrittenAmount(long line, String digits, boolean isNegative, String commod
         return cell.chars().anyMatch(one -> Character.digit(one, 10) > 0);
     }
 
+    /**
+     * Refuses a sign that would count as the {@code usual} currency, but belongs to another one. If all amounts
+     * of that currency have the sign, it is only the format of a spreadsheet.
+     */
+    static void refuseForeignSigns(List<WrittenAmount> amounts, Optional<String> usual) throws UnclearFileException {
+        Map<String, Set<String>> spellings = new HashMap<>();
+        for (WrittenAmount amount : amounts) {
+            if (usual.isPresent() && isFilled(amount.digits)) {
+                String code = amount.currency(usual);
+                Set<String> signs = spellings.computeIfAbsent(code, any -> new TreeSet<>());
+                if (signs.add(amount.commodity) && signs.size() > 1) {
+                    amount.requireSignsOf(code, signs);
+                }
+            }
+        }
+    }
+
+    private void requireSignsOf(String code, Set<String> signs) throws UnclearFileException {
+        for (String sign : signs) {
+            if (SHARED_SIGNS.containsKey(sign) && !code.matches(SHARED_SIGNS.get(sign))) {
+                throw new UnclearFileException(
+                        line, sign + " is no sign of " + code + "; replace it with a code, such as " + SIGNS.get(sign));
+            }
+        }
+    }
+
     /** Passes the digits to {@code mark}, which infers the file's decimal mark. */
     void teach(DecimalMark mark, String currency) {
         mark.learn(new Row(line, List.of(), true), digits, currency);
@@ -66,7 +98,7 @@ record WrittenAmount(long line, String digits, boolean isNegative, String commod
 
     /** The currency code; {@code usual} applies if the amount has none, or an ambiguous symbol. */
     String currency(Optional<String> usual) throws UnclearFileException {
-        boolean isOpen = List.of("", "$", "¥").contains(commodity);
+        boolean isOpen = commodity.isEmpty() || SHARED_SIGNS.containsKey(commodity);
         String name = isOpen ? usual.orElse(commodity) : commodity;
         if (name.isEmpty()) {
             throw new UnclearFileException(line, "the amount has no currency; use --currency EUR, for example");

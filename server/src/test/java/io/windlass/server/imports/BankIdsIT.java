@@ -125,16 +125,76 @@ class BankIdsIT {
     void aRowWhoseTransferWasReversedCanBeCorrected() throws IOException {
         String rows = HEADING + "2026-01-04,Inn,-5,,\n2026-01-05,Baker,-30,,";
         run("k", rows).done();
-        Object id = server.client()
-                .get("/v1/transfers?consistency=strong&account_id=k")
-                .at("/transfers/1/transaction_id");
-        server.client()
-                .post("/v1/transfers/" + id + "/reverse", "{\"from_account\":\"k\",\"transaction_id\":\"r\"}")
-                .expect(200);
+        reverse("k", 1);
 
         run("k", rows.replace("-30", "-3")).done();
 
         assertPosted("k", "-8.00");
+    }
+
+    @Test
+    void aKnownRowWhoseTransferWasReversedIsPrintedWithItsRemedy() throws IOException {
+        String row = HEADING + "2026-01-04,Inn,-5,,T1000";
+        String corrected = row.replace("Inn", "Baker");
+        run("l", row).done();
+        reverse("l", 0);
+
+        assertTrue(run("l", row).done().errors().contains("reverse that reversal"));
+        assertTrue(run("l", corrected).done().errors().contains("--same-id new"));
+        reverse("l", 1);
+        assertEquals("", run("l", row).done().errors());
+        assertPosted("l", "-5.00");
+    }
+
+    @Test
+    void overlappingStatementsOfOneFileNeedAnOption() throws IOException {
+        String overlapping = statement(100, 1) + statement(100, 2) + statement(100, 2);
+
+        run("m", overlapping).refused(1, "--same-id known");
+        run("m", overlapping, "--same-id=known").done();
+        assertPosted("m", "-20.00");
+        run("m", overlapping, "--same-id=new").done();
+        assertPosted("m", "-50.00");
+    }
+
+    @Test
+    void consecutiveStatementsMayHaveEqualRows() throws IOException {
+        run("n", statement(100, 1) + statement(90, 1) + statement(80, 1)).done();
+        run("o", statement(80, 1) + statement(90, 1) + statement(100, 1)).done();
+
+        assertPosted("n", "-30.00");
+        assertPosted("o", "-30.00");
+    }
+
+    @Test
+    void aForeignSignIsNotBookedInTheUsualCurrency() throws IOException {
+        String entry = "2026-01-02 Tea\n    drinks  %s\n    p\n";
+
+        run("p", entry.formatted("2.00") + entry.formatted("$3.00"), "--currency=EUR")
+                .refused(1, "$ is no sign of EUR");
+        run("p", HEADING + "2026-01-04,Inn,-€5,,\n2026-01-05,Inn,-¥900,,").refused(1, "¥ is no sign of EUR");
+        run("p", entry.formatted("2.00") + entry.formatted("€3.00"), "--currency=EUR")
+                .done();
+        run("p", HEADING + "2026-01-04,Inn,-$5,,").done();
+        assertPosted("p", "-10.00");
+    }
+
+    /** An MT940 statement with equal debits of 10 EUR. */
+    private static String statement(int opening, int debits) {
+        return ":20:X\n:25:123\n:60F:C260102EUR" + opening + ",\n"
+                + ":61:2601020102D10,NTRFNONREF\n".repeat(debits)
+                + ":62F:C260102EUR" + (opening - 10 * debits) + ",\n-\n";
+    }
+
+    private void reverse(String account, int index) throws IOException {
+        var list = server.client().get("/v1/transfers?consistency=strong&account_id=" + account);
+        String transfer = "/transfers/" + index;
+        server.client()
+                .post(
+                        "/v1/transfers/" + list.at(transfer + "/transaction_id") + "/reverse",
+                        "{\"from_account\":\"" + list.at(transfer + "/from_account") + "\",\"transaction_id\":\""
+                                + account + index + "\"}")
+                .expect(200);
     }
 
     @Test
