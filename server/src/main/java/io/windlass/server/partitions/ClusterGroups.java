@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Knows which groups exist in the cluster. A node may not have heard of one yet, so it asks a majority. Any thread. */
+/** Knows which groups exist in the cluster. A node may not have heard of one yet, so it asks the others. Any thread. */
 public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<PeerNetwork> peers)
         implements GroupFounder {
     @Override
@@ -34,6 +34,7 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
                 .map(exists -> exists ? List.of() : List.copyOf(group.get().numbers()));
     }
 
+    /** After a restore, one node alone has the groups. So a majority decides only if no further node answers. */
     private Future<Boolean> isElsewhere(String group) {
         List<String> others = List.copyOf(peers.orElseThrow().others());
         AtomicInteger denialsLeft = new AtomicInteger((others.size() + 1) / 2);
@@ -43,12 +44,20 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
                                 peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, GroupCounts.BYTES_MAX)
                         .onSuccess(file -> {
                             boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group + "=");
-                            if (isListed || denialsLeft.decrementAndGet() == 0) {
-                                exists.tryComplete(isListed);
+                            if (isListed) {
+                                exists.tryComplete(true);
+                            } else {
+                                denialsLeft.decrementAndGet();
                             }
                         }))
                 .toList();
-        Future.join(answers).onComplete(all -> exists.tryComplete(false), exists::tryFail);
+        Future.join(answers).onComplete(all -> {
+            if (all.succeeded() || denialsLeft.get() <= 0) {
+                exists.tryComplete(false);
+            } else {
+                exists.tryFail(all.cause());
+            }
+        });
         return exists.future();
     }
 }

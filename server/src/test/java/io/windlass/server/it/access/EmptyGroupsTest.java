@@ -90,6 +90,33 @@ class EmptyGroupsTest {
         }
     }
 
+    @Test
+    void aGroupThatOnlyOneDiskHasIsNotTakenForEmpty() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, "systems=wallet,queue,places")) {
+            for (int node : List.of(3, 2, 1)) {
+                Await.until(() -> nodes.client(node).get("/v1/topics/restored").status() == 404);
+            }
+            // So it is after a restore, until that node opens the group. Either node may answer first.
+            Files.writeString(nodes.data(2).resolve("groups"), "live=1\n", StandardOpenOption.APPEND);
+            Files.writeString(nodes.data(3).resolve("groups"), "queue=1\n", StandardOpenOption.APPEND);
+
+            nodes.client(1).get("/v1/topics/restored");
+            nodes.client(1).get("/v1/businesses/restored");
+
+            assertEquals(List.of(1, 1001, 2001), GroupCounts.partitions(new FileView(nodes.data(1))));
+        }
+    }
+
+    @Test
+    void aMajorityKnowsThatAGroupIsEmptyWhileANodeIsDown() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, "systems=wallet,queue")) {
+            List.of(1, 2, 3).forEach(nodes::client);
+            nodes.stop(3);
+
+            Await.untilAsserted(() -> nodes.client(1).get("/v1/topics/none").expect(404));
+        }
+    }
+
     /** The status of each GET; the whole body for the systems whose partitions can be set. */
     private static Map<String, String> readAll(Client http) {
         Map<String, String> answers = new TreeMap<>();
