@@ -2,6 +2,7 @@ package io.windlass.server.chaos.year;
 
 import static io.windlass.server.production.ProductionCluster.OPERATOR;
 
+import io.windlass.base.client.Await;
 import io.windlass.kernel.table.RowType;
 import io.windlass.server.it.harness.ShortLived;
 import io.windlass.server.production.Commands;
@@ -28,13 +29,15 @@ record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows, Map<St
     static Footprint of(Deployment deployment, int node, Path file) throws IOException {
         List<String> jcmd = ShortLived.jdk(
                 "jcmd", List.of(Long.toString(deployment.process(node).pid()), "GC.class_histogram"));
-        String histogram = Commands.run(file.getParent(), jcmd.toArray(String[]::new));
-        String meters = deployment
-                .cluster()
-                .client(node, OPERATOR)
-                .get("/metrics")
-                .expect(200)
-                .body();
+        // The JVM skips the collection while native code holds an array, and then counts garbage too.
+        String histogram = Await.until(
+                () -> {
+                    long before = inspections(meters(deployment, node));
+                    String classes = Commands.run(file.getParent(), jcmd.toArray(String[]::new));
+                    return inspections(meters(deployment, node)) > before ? classes : "";
+                },
+                classes -> !classes.isEmpty());
+        String meters = meters(deployment, node);
         Files.writeString(file, histogram + "\n" + meters);
         Map<String, Long> rows = new HashMap<>(meter(meters, "windlass_table_rows", "table"));
         Features.all().stream()
@@ -56,6 +59,20 @@ record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows, Map<St
     public String toString() {
 
         return "heap_kb=%d table_kb=%d rows=%d".formatted(heapBytes >> 10, tableBytes >> 10, allRows());
+    }
+
+    private static String meters(Deployment deployment, int node) {
+        return deployment
+                .cluster()
+                .client(node, OPERATOR)
+                .get("/metrics")
+                .expect(200)
+                .body();
+    }
+
+    /** The full collections that histograms have caused. */
+    private static long inspections(String meters) {
+        return meter(meters, "jvm_gc_pause_seconds_count", "cause").getOrDefault("Heap Inspection Initiated GC", 0L);
     }
 
     /** The sums of a meter by one of its labels. */
