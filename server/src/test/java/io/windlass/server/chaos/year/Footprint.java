@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a node holds in memory.
+ * The memory that a node uses.
  *
  * @param heapBytes the live heap after a full collection
  * @param tableBytes the part of it that the tables account for

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a node may need at the end of the year. The number of customers is steady, so a table must not grow unless it is
+ * The limits of a node's memory and replay. The number of customers is steady, so a table must not grow unless it is
  * listed here, and the heap may grow only with the tables and the caches of the logs.
  */
 final class GrowthLimits {

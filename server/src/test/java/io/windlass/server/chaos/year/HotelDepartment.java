@@ -11,7 +11,7 @@ final class HotelDepartment implements Department {
     private static final String AGENCY = "agency";
     private static final int ROOMS = 1_000;
 
-    /** What becomes of a booking. */
+    /** The outcome of a booking. */
     private enum Course {
         STAYS,
         STAYS_BY_CARD,

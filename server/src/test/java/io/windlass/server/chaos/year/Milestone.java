@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What happens to the nodes on the first business day of a month. */
+/** A change to the nodes, made on the first business day of a month. */
 enum Milestone {
     UPGRADE(3) {
         @Override

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the grants of a key allow in the wallet. */
+/** The grants of a key limit its requests to the wallet. */
 @Tag("platform")
 @Tag("wallet")
 class WalletGrantsIT {

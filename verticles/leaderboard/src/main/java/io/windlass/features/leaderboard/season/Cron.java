@@ -31,7 +31,7 @@ public record Cron(long minutes, long hours, long days, long months, long weekda
     /** The 29th of February may be eight years away. */
     private static final int DAYS_MAX = 8 * 366;
 
-    /** Where a step ends in each field. The week ends on Saturday. */
+    /** The last value of each field, at which a step ends. The week ends on Saturday. */
     private static final List<Integer> LAST_VALUES = List.of(59, 23, 31, 12, 6);
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
