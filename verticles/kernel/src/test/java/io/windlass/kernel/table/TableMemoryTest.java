@@ -77,6 +77,17 @@ class TableMemoryTest {
     }
 
     @Test
+    void aSmallTableNeedsNoMoreMemoryAfterARestart() {
+        fill(20);
+        Tables loaded = new Tables(List.of(Cell.ROWS));
+
+        loaded.reserve(Cell.ROWS.name(), 20);
+        SavedTables.load(loaded, SavedTables.save(tables));
+
+        assertEquals(tables.memoryBytes(), loaded.memoryBytes());
+    }
+
+    @Test
     void aCutHoldsOnlyTheChangedRowsUntilTheyAreWritten() {
         fill(ROWS);
         Cut cut = tables.cut();
