@@ -54,6 +54,7 @@ final class PeerSamples {
 
     private boolean hasAll;
     private long confirmedStart;
+    private boolean sendsFirstValues = true;
 
     /**
      * Creates the state before any message.
@@ -140,7 +141,7 @@ final class PeerSamples {
     }
 
     /** Records the state that the peer reports; see {@link #completeStart}. */
-    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew) {
+    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew, boolean ofFirstValues) {
         if (ofIsNew && awayFrom.isPresent()) {
             // What this node has not fetched from the old disk, another one may have.
             lost = Optional.of(Math.min(awayFrom.get(), lost.orElse(Long.MAX_VALUE)));
@@ -149,6 +150,12 @@ final class PeerSamples {
         isNew = ofIsNew;
         hasAll = ofHasAll;
         confirmedStart = ofStart;
+        sendsFirstValues = ofFirstValues;
+    }
+
+    /** Whether the peer sends only the first value of each timestamp. A node of 0.4.0 also sends repeats. */
+    boolean sendsFirstValues() {
+        return sendsFirstValues;
     }
 
     /** Whether the peer says that it has begun on an empty disk, and has not fetched all. */

@@ -68,6 +68,7 @@ public final class SampleReplication {
     private long number;
     private long savedAt;
     private boolean isFetching;
+    private volatile boolean hasRetracted;
 
     /** The last time at which the disk refused samples. */
     private long fullAt;
@@ -135,7 +136,7 @@ public final class SampleReplication {
             skip();
             return;
         }
-        WriteRequest.write(batch, part -> {
+        WriteRequest.write(batch, batch.losers(), part -> {
             byte[] samples = Snappy.compress(part);
             send(new Sink(Integer.BYTES + samples.length)
                     .u32(tenant)
@@ -257,9 +258,13 @@ public final class SampleReplication {
 
     private void save() throws IOException {
         if (Math.abs(clock.getAsLong() - savedAt) >= SAVE_MILLIS) {
-            savedAt = clock.getAsLong();
             Map<String, Long> times = new TreeMap<>();
             others.forEach(node -> times.put(node, of(node, PeerSamples::fetchedMillis)));
+            // A restart forgets the winners that are not written, and has to fetch them again.
+            if (stores.sum(store -> store.catchUp().hasConflicts() ? 1 : 0) > 0) {
+                return;
+            }
+            savedAt = clock.getAsLong();
             stores.write();
             FetchedTimes.write(stores.directory().resolve(FETCHED), times);
         }
@@ -300,11 +305,17 @@ public final class SampleReplication {
     }
 
     private void reported(String node, Source in) throws IOException {
-        tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
+        tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1, in.remaining() > 0));
         if (holding.nodes().holds(node) && reachesMajority()) {
             long now = clock.getAsLong();
             isolation.reported(in.remaining() > 0 ? now - in.u64() : now, now);
             retract();
+            if (hasRetracted && !isolation.isInDoubt(now) && !isBehind()) {
+                for (int tenant : stores.tenants()) {
+                    stores.of(tenant).catchUp().restore(this::skip);
+                }
+                hasRetracted = false;
+            }
         }
     }
 
@@ -314,6 +325,7 @@ public final class SampleReplication {
         if (from.isEmpty()) {
             return;
         }
+        hasRetracted = true;
         Runnable refetch = () -> holders().forEach(node -> tell(node, one -> one.retracted(from.get())));
         for (int tenant : stores.tenants()) {
             stores.of(tenant).catchUp().retract(from.get(), refetch);
@@ -325,17 +337,18 @@ public final class SampleReplication {
         long ofNumber = in.u64();
         // A message that fails here leaves a gap, which a page fills.
         if (in.remaining() > 0) {
-            keep(in.u32(), in);
+            keep(in.u32(), in, of(node, PeerSamples::sendsFirstValues));
         }
         tell(node, one -> one.added(ofStart, ofNumber));
     }
 
-    private void keep(int tenant, Source in) throws IOException {
+    private void keep(int tenant, Source in, boolean mayWin) throws IOException {
         SampleStore store = stores.of(tenant);
         store.checkRoom();
         try (Arrival memory = stores.room().arrivalOfCopies()) {
             byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
-            WriteRequest.store(message, store.batch(memory).exempt(), metadata -> {}, store::addCopies);
+            WriteRequest.store(
+                    message, store.batch(memory).exempt(), metadata -> {}, batch -> store.addCopies(batch, mayWin));
         }
     }
 

@@ -11,6 +11,7 @@ import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -25,6 +26,7 @@ final class BlockMerge {
     private final SampleList samples = new SampleList(0);
     private final List<SampleBlock> raw;
     private SampleList rollups = new SampleList(0);
+    private Map<Integer, SampleList> winners = Map.of();
 
     /**
      * Prepares a merge.
@@ -57,6 +59,12 @@ final class BlockMerge {
         boolean covers(long day) {
             return fromMillis <= day * BlockName.DAY_MILLIS && toMillis >= (day + 1) * BlockName.DAY_MILLIS - 1;
         }
+    }
+
+    /** Lets the winners of {@link Conflicts} replace raw values. */
+    BlockMerge with(Map<Integer, SampleList> winnersById) {
+        winners = winnersById;
+        return this;
     }
 
     /**
@@ -126,6 +134,9 @@ final class BlockMerge {
             samples.removeWithin(0, erasure.fromMillis(), erasure.toMillis());
         }
         samples.order();
+        if (winners.containsKey(id)) {
+            Conflicts.resolve(samples, winners.get(id));
+        }
         if (thinning.isPresent()) {
             thin(samples, kind);
         } else {

@@ -6,6 +6,8 @@ import io.windlass.metrics.tsdb.block.BlockName;
 import io.windlass.metrics.tsdb.block.Blocks;
 import io.windlass.metrics.tsdb.block.Resolution;
 import io.windlass.metrics.tsdb.block.SampleBlock;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -118,6 +120,31 @@ final class Compactor {
             }
         }
         attempts.finish();
+    }
+
+    /** Rewrites the raw blocks that have a value which loses to one of {@code winners}. */
+    void resolve(Map<Integer, SampleList> winners) throws IOException {
+        IntFunction<Downsampling.Kind> known = kinds.get();
+        for (SampleBlock block : blocks.all()) {
+            if (winners.entrySet().stream().anyMatch(series -> hasLoser(block, series.getKey(), series.getValue()))) {
+                BlockMerge next = new BlockMerge(blocks, List.of(block), block.name(), Erasure.NONE).with(winners);
+                blocks.replace(List.of(block), next.write(known).stream().toList());
+            }
+        }
+    }
+
+    private static boolean hasLoser(SampleBlock block, int series, SampleList winners) {
+        if (!block.name().mayHaveRaw(winners)) {
+            return false;
+        }
+        ChunkCursor chunks = block.chunks(series);
+        long last = winners.time(winners.size() - 1);
+        for (SampleList chunk = new SampleList(0); chunks.read(winners.time(0), last, chunk); chunk.clear()) {
+            if (Conflicts.resolve(chunk, winners)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Rewrites the chosen blocks with their sound series. */

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 final class HistogramParts {
     private static final String LABEL = "__histogram__";
-    private static final String COUNT = "count";
+    static final String COUNT = "count";
 
     private HistogramParts() {}
 

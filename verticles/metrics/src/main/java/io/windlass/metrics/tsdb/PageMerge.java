@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Takes from one {@link StorePage} the samples that a store lacks, and the rollups of the intervals
- * to which they add something.
+ * Takes from one {@link StorePage} the samples that a store lacks or that beat its own, and the rollups of the
+ * intervals to which they add something.
  */
 final class PageMerge {
     /** The series or samples that are stored together, so that a seal can free their memory within a page. */
@@ -33,8 +33,12 @@ final class PageMerge {
 
     private boolean isRollup;
 
+    /** Whether values of the page may replace stored ones, which needs raw samples on both sides. */
+    private boolean mayWin;
+
     /** Prepares to put raw samples into {@code store}, and to give rollups to the head. */
-    PageMerge(StoreReader reader, SeriesCatalog catalog, SampleStore store, Arrival memory) {
+    PageMerge(StoreReader reader, SeriesCatalog catalog, SampleStore store, Arrival memory, boolean mayWin) {
+        this.mayWin = mayWin;
         this.reader = reader;
         this.catalog = catalog;
         this.store = store;
@@ -47,6 +51,7 @@ final class PageMerge {
         Resolution sent = Resolution.of(page.text()).orElseThrow();
         long interval = Math.max(sent.millis(), reader.resolution(day).millis());
         isRollup = sent != Resolution.RAW;
+        mayWin &= interval == 0;
         Map<Tombstone, List<Matcher>> deletions = new LinkedHashMap<>();
         missed.forEach(one -> deletions.put(one, one.matchers()));
         for (int count = 1; page.remaining() > 0; count++) {
@@ -66,14 +71,14 @@ final class PageMerge {
                 merge(labels, theirs, interval == 0 ? Resolution.MINUTE.millis() : interval);
             }
             if (count % SLICE == 0 || raw.size() >= SLICE) {
-                store.addCopies(raw);
+                store.addCopies(raw, mayWin);
                 raw.reset();
             }
         }
         if (!rollups.isEmpty()) {
             head.adopt(day, sent, rollups);
         }
-        store.addCopies(raw);
+        store.addCopies(raw, mayWin);
     }
 
     private void merge(Labels labels, SampleList theirs, long interval) {
@@ -99,7 +104,8 @@ final class PageMerge {
                 continue;
             }
             for (int i = sent.from(); i < sent.to(); i++) {
-                if (!own.covers(theirs.time(i))) {
+                int same = mayWin ? ours.indexOf(theirs.time(i)) : -1;
+                if (same < 0 ? !own.covers(theirs.time(i)) : Conflicts.beats(theirs.value(i), ours.value(same))) {
                     raw.add(theirs.time(i), theirs.value(i));
                 }
             }

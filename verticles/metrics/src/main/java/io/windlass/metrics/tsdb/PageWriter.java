@@ -4,6 +4,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.Resolution;
 import io.windlass.metrics.tsdb.chunk.Bits;
 import io.windlass.metrics.tsdb.chunk.Chunk;
 import io.windlass.metrics.tsdb.chunk.SampleList;
@@ -22,21 +23,24 @@ final class PageWriter {
 
     private final StoreReader reader;
     private final SeriesCatalog catalog;
+    private final Conflicts conflicts;
     private final long sinceMillis;
     private final long samplesMax;
     private final Sink entries = new Sink(1 << 16);
     private final Bits chunks = new Bits();
     private StorePage.Cursor cursor;
     private long samples;
+    private boolean isRaw;
 
     /**
      * Prepares a page with the samples that have arrived from {@code sinceMillis} on.
      *
      * @param samplesMax the samples at which a page ends; it may get twice as many
      */
-    PageWriter(StoreReader reader, SeriesCatalog catalog, long sinceMillis, long samplesMax) {
+    PageWriter(StoreReader reader, SeriesCatalog catalog, Conflicts conflicts, long sinceMillis, long samplesMax) {
         this.reader = reader;
         this.catalog = catalog;
+        this.conflicts = conflicts;
         this.sinceMillis = sinceMillis;
         this.samplesMax = samplesMax;
     }
@@ -46,6 +50,7 @@ final class PageWriter {
             throws IOException {
         long day = changed.orElse(0L);
         cursor = day == start.day() ? start : new StorePage.Cursor(day, 0, 0);
+        isRaw = reader.resolution(day) == Resolution.RAW;
         if (changed.isPresent()) {
             try (SelectedSeries selected = catalog.select(
                     List.of(), day * BlockName.DAY_MILLIS, cursor.series(), new SampleBudget(Long.MAX_VALUE))) {
@@ -55,7 +60,8 @@ final class PageWriter {
             }
         }
         Optional<Retention> chosen = retention.chosen();
-        int flags = retention.usual().equals(Retention.RELEASED) ? StorePage.RELEASED : 0;
+        int flags = StorePage.FIRST_VALUES;
+        flags |= retention.usual().equals(Retention.RELEASED) ? StorePage.RELEASED : 0;
         flags |= applied.isEmpty() ? 0 : StorePage.TOMBSTONES;
         Sink page = new Sink(entries.length() + Long.SIZE);
         page.u8(chosen.isPresent() ? flags | StorePage.CHOSEN : flags);
@@ -95,6 +101,12 @@ final class PageWriter {
             return false;
         }
         if (found.size() > 0) {
+            if (isRaw) {
+                SampleList winners = conflicts.of(series.id);
+                // A recent sample may repeat a timestamp of an older block.
+                found = reader.firstValues(series, found);
+                Conflicts.resolve(found, winners);
+            }
             entries.u32(series.key.length()).raw(series.key.toBytes());
             chunks.clear();
             for (int from = 0; from < found.size(); from += CHUNK_SAMPLES) {

@@ -291,4 +291,9 @@ public final class SampleBatch {
     double value(int index) {
         return values[index];
     }
+
+    /** The indexes of the stored samples whose timestamp had another value before. */
+    public BitSet losers() {
+        return store.catchUp().losers(this);
+    }
 }

@@ -25,6 +25,12 @@ public final class SampleRoom {
 
     final LongAdder refused = new LongAdder();
 
+    /** The memory of all {@link Conflicts}. */
+    final MemoryPool conflicts;
+
+    /** The memory of all {@link RetractedSamples}. */
+    final MemoryPool retracted;
+
     private final SystemMemory memory;
     private final MemoryPool all;
 
@@ -49,6 +55,8 @@ public final class SampleRoom {
         this.floor = Math.min(all.reserve(), all.limit() / 16);
         this.caches = all.share(all.limit());
         this.arriving = all.share(2 * floor, all.limit() / 2);
+        this.conflicts = newBuffers();
+        this.retracted = newBuffers();
         this.hasDiskRoom = hasDiskRoom;
     }
 

@@ -9,13 +9,16 @@ import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.block.BlockName;
 import io.windlass.metrics.tsdb.block.Blocks;
 import io.windlass.metrics.tsdb.block.SampleBlock;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -41,6 +44,7 @@ public final class SampleStore implements SampleSource, Closeable {
     private final StoreHead head;
     private final Compactor keeping;
     private final StoreReader reader;
+    private final StoreEditor editor;
     private final StoreCatchUp catchUp;
     private final DerivedSeries derived = new DerivedSeries();
     private volatile Consumer<SampleBatch> hearer = batch -> {};
@@ -81,7 +85,8 @@ public final class SampleStore implements SampleSource, Closeable {
         }
         this.keeping = new Compactor(blocks, catalog::kinds, Compactor.JOINED_BYTES_MAX);
         this.reader = new StoreReader(lock, catalog, blocks);
-        this.catchUp = new StoreCatchUp(directory, this, retention, reader, catalog, head, room);
+        this.editor = new StoreEditor(keeping, head, reader, new Conflicts(room.conflicts));
+        this.catchUp = new StoreCatchUp(directory, this, retention, reader, catalog, head, editor);
         room.opened(head);
     }
 
@@ -151,18 +156,23 @@ public final class SampleStore implements SampleSource, Closeable {
                 return new SampleBatch.Outcome(batch.size(), 0, 0, batch.refused());
             }
             long now = clock.getAsLong();
-            return append(batch, now - retention().millis(), now + FUTURE_MILLIS, false);
+            return append(batch, now - retention().millis(), now + FUTURE_MILLIS, false, false);
         } finally {
             hearer.accept(batch);
         }
     }
 
-    /** Adds samples that another node has admitted, whatever their age, without the listener. */
-    public SampleBatch.Outcome addCopies(SampleBatch batch) {
-        return append(batch, 0, Long.MAX_VALUE, true);
+    /**
+     * Adds samples that another node has admitted, whatever their age, without the listener.
+     *
+     * @param mayWin whether they replace the stored values that they beat; see {@link Conflicts}
+     */
+    public SampleBatch.Outcome addCopies(SampleBatch batch, boolean mayWin) {
+        return append(batch, 0, Long.MAX_VALUE, true, mayWin);
     }
 
-    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest, boolean isCopy) {
+    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest, boolean isCopy, boolean mayWin) {
+        Map<StoredSeries, SampleList> rivals = new HashMap<>();
         long now = clock.getAsLong();
         long rawFrom = firstRawDay() * BlockName.DAY_MILLIS;
         boolean isOwn = batch.isOwn();
@@ -184,6 +194,10 @@ public final class SampleStore implements SampleSource, Closeable {
                 }
                 Optional<StoredSeries> series = present(batch.series(i), batch.isExempt(i));
                 boolean isLate = series.isPresent() && time <= series.get().last;
+                if (mayWin && series.isPresent() && (isLate || catalog.mayHaveHad(series.get(), time))) {
+                    rivals.computeIfAbsent(series.get(), first -> new SampleList(1))
+                            .add(time, value);
+                }
                 if (series.isEmpty() || !catalog.admit(series.get(), time, value, now, batch.isExempt(i))) {
                     refused++;
                 } else if (head.add(series.get(), time, value, isOwn)) {
@@ -195,6 +209,7 @@ public final class SampleStore implements SampleSource, Closeable {
             }
         }
         head.commit(isOwn);
+        editor.compare(rivals);
         int repeated = all - outside - refused - batch.size();
         room.refused.add(refused + batch.refused());
         return new SampleBatch.Outcome(batch.size(), repeated, outside, refused + batch.refused());
@@ -229,6 +244,7 @@ public final class SampleStore implements SampleSource, Closeable {
                 attempts.attempt(this::seal);
             }
             attempts.attempt(() -> keeping.salvage(SampleBlock::isDamaged));
+            attempts.attempt(() -> editor.resolveIfDue(clock.getAsLong()));
             long firstDay = blocks.firstDay();
             if (isRetentionKnown) {
                 attempts.attempt(() -> keeping.maintain(retention(), clock.getAsLong(), room.hasDiskRoom()));
@@ -305,26 +321,12 @@ public final class SampleStore implements SampleSource, Closeable {
         try (SelectedSeries selected = catalog.select(spelled, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
             selected.forEach(one -> series.set(one.id));
         }
-        erase(new Erasure(series, fromMillis, toMillis));
+        editor.erase(new Erasure(series, fromMillis, toMillis));
     }
 
     BitSet takeDerived() {
         synchronized (lock) {
             return derived.take();
-        }
-    }
-
-    void erase(Erasure erasure) throws IOException {
-        synchronized (keeping) {
-            try {
-                seal();
-            } catch (IOException full) {
-                // A block that loses all its samples goes without a write, and makes room.
-                new Attempts().attempt(() -> keeping.erase(erasure));
-                seal();
-            }
-            keeping.erase(erasure);
-            head.forgetUnused();
         }
     }
 

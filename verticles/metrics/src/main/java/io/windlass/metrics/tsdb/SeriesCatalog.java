@@ -57,6 +57,9 @@ final class SeriesCatalog implements Closeable {
     private int nextId = 1;
     private long sweptAt;
 
+    /** The start of this process, or the newest sample of a series that has left memory since. */
+    private volatile long forgottenUntil;
+
     /** Opens all series, also beyond the limits. Those with samples in the log come into memory. */
     SeriesCatalog(Path directory, Object lock, Blocks blocks, int seriesMax, SeriesMemory memory, LongSupplier clock)
             throws IOException {
@@ -67,6 +70,7 @@ final class SeriesCatalog implements Closeable {
         this.index = new SeriesIndex(memory);
         this.retired = new EndedSeries(directory, memory);
         this.sweptAt = clock.getAsLong();
+        this.forgottenUntil = sweptAt;
         memory.charge(STORE_BYTES);
         BitSet logged = WriteAheadLog.series(directory);
         NewestSamples newest = new NewestSamples(blocks.all());
@@ -223,6 +227,11 @@ final class SeriesCatalog implements Closeable {
         return true;
     }
 
+    /** Whether a series may have got a sample of a time before it came into memory. */
+    boolean mayHaveHad(StoredSeries series, long time) {
+        return time <= forgottenUntil && EndedSeries.hourOf(time) <= series.hour;
+    }
+
     private void mark(StoredSeries series, boolean isEnded) {
         if (series.isEnded != isEnded) {
             series.isEnded = isEnded;
@@ -259,6 +268,7 @@ final class SeriesCatalog implements Closeable {
                     .filter(series -> (series.isEnded || series.isCached()) && !series.isHeld())
                     .toList();
             for (StoredSeries series : gone) {
+                forgottenUntil = Math.max(forgottenUntil, series.last);
                 int hour = Math.max(series.hour, EndedSeries.hourOf(series.last));
                 long activeAt = series.isEnded ? Long.MIN_VALUE : series.newest();
                 retired.add(

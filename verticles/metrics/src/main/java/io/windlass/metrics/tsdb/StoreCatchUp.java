@@ -3,12 +3,15 @@ package io.windlass.metrics.tsdb;
 import io.windlass.base.wire.Source;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.tsdb.block.RecordFile;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,6 +40,8 @@ public final class StoreCatchUp {
     private final SeriesCatalog catalog;
     private final StoreHead head;
     private final SampleRoom room;
+    private final StoreEditor editor;
+    private final RetractedSamples retracted;
 
     StoreCatchUp(
             Path directory,
@@ -45,19 +50,22 @@ public final class StoreCatchUp {
             StoreReader reader,
             SeriesCatalog catalog,
             StoreHead head,
-            SampleRoom room) {
+            StoreEditor editor) {
         this.file = directory.resolve("tombstones");
         this.store = store;
         this.retention = retention;
         this.reader = reader;
         this.catalog = catalog;
         this.head = head;
-        this.room = room;
+        this.room = store.room;
+        this.editor = editor;
+        this.retracted = new RetractedSamples(store, reader, catalog, room.retracted);
     }
 
     /** Deletes samples, and keeps a tombstone that spares those of later times. */
     public synchronized void delete(Tombstone asked) throws IOException {
         long newest = Math.max(asked.atMillis(), newest(asked).orElse(0));
+        retracted.delete(asked);
         store.delete(asked.matchers(), asked.fromMillis(), asked.toMillis());
         save(tombstones(List.of(new Tombstone(
                 asked.atMillis(), asked.selector(), asked.fromMillis(), Math.min(newest, asked.toMillis())))));
@@ -72,11 +80,47 @@ public final class StoreCatchUp {
         BitSet series = store.takeDerived();
         if (!series.isEmpty()) {
             try {
-                store.erase(new BlockMerge.Erasure(series, fromMillis, Long.MAX_VALUE));
+                retracted.hold(series, fromMillis);
+                editor.erase(new BlockMerge.Erasure(series, fromMillis, Long.MAX_VALUE));
             } finally {
                 refetch.run();
             }
         }
+    }
+
+    /**
+     * Puts back the retracted samples about targets that only this node has reached, once it has those of the leader.
+     *
+     * @param onStored runs whenever samples have returned
+     */
+    public synchronized void restore(Runnable onStored) {
+        retracted.restore(onStored);
+    }
+
+    /** Whether values of other nodes have won, and are not on the disk yet. */
+    public boolean hasConflicts() {
+        return !editor.conflicts().isEmpty();
+    }
+
+    /** See {@link SampleBatch#losers}. It reads the store only for samples that are out of order. */
+    BitSet losers(SampleBatch batch) {
+        Map<StoredSeries, SampleList> late = new HashMap<>();
+        BitSet indexes = new BitSet();
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.isLate(i) || catalog.mayHaveHad(batch.series(i), batch.time(i))) {
+                late.computeIfAbsent(batch.series(i), series -> new SampleList(1))
+                        .add(batch.time(i), batch.value(i));
+                indexes.set(i);
+            }
+        }
+        late.values().forEach(SampleList::order);
+        late.replaceAll(reader::firstValues);
+        for (int i = indexes.nextSetBit(0); i >= 0; i = indexes.nextSetBit(i + 1)) {
+            SampleList stored = late.get(batch.series(i));
+            double first = stored.value(stored.indexOf(batch.time(i)));
+            indexes.set(i, Conflicts.beats(first, batch.value(i)) || Conflicts.beats(batch.value(i), first));
+        }
+        return indexes;
     }
 
     /** The time of the newest sample in memory of a tombstone's series; empty if the store has no such series. */
@@ -120,8 +164,11 @@ public final class StoreCatchUp {
         Set<Tombstone> known = tombstones(List.of());
         Set<Tombstone> all = tombstones(theirs);
         for (Tombstone one : all) {
-            if (!known.contains(one) && newest(one).isPresent()) {
-                store.delete(one.matchers(), one.fromMillis(), one.toMillis());
+            if (!known.contains(one)) {
+                retracted.delete(one);
+                if (newest(one).isPresent()) {
+                    store.delete(one.matchers(), one.fromMillis(), one.toMillis());
+                }
             }
         }
         if (!known.containsAll(all)) {
@@ -136,7 +183,7 @@ public final class StoreCatchUp {
         Set<Tombstone> applied = tombstones(List.of());
         long samplesMax = Math.min(
                 PAGE_SAMPLES, Math.max(PAGE_SAMPLES_MIN, room.arriving().free() / SAMPLE_BYTES));
-        return new PageWriter(reader, catalog, sinceMillis, samplesMax)
+        return new PageWriter(reader, catalog, editor.conflicts(), sinceMillis, samplesMax)
                 .write(cursor, head.changedDay(sinceMillis, cursor.day()), retention, applied);
     }
 
@@ -162,7 +209,8 @@ public final class StoreCatchUp {
                 exchange(page.list((flags & StorePage.TOMBSTONES) == 0 ? 0 : page.u32(), Tombstone::read));
         store.checkRoom();
         try (Arrival memory = room.arrivalOfCopies()) {
-            new PageMerge(reader, catalog, store, memory).merge(page, head, missed);
+            new PageMerge(reader, catalog, store, memory, (flags & StorePage.FIRST_VALUES) != 0)
+                    .merge(page, head, missed);
         }
     }
 }

@@ -23,6 +23,9 @@ public record StorePage(byte[] bytes, Optional<Cursor> next) {
     /** The flag of a page with tombstones. */
     static final int TOMBSTONES = 4;
 
+    /** The flag of a page whose values may win {@link Conflicts}. A page of 0.4.0 may have those of repeats. */
+    static final int FIRST_VALUES = 8;
+
     /**
      * The start of a page. Days come newest first, since alerts and dashboards need those.
      *

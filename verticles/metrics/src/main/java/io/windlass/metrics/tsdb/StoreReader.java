@@ -153,6 +153,41 @@ final class StoreReader {
         });
     }
 
+    /** A copy of sorted samples, at least one, with the first raw value that the store has for each of their times. */
+    SampleList firstValues(StoredSeries series, SampleList samples) {
+        return blocks.reading(() -> {
+            List<SampleBlock> files;
+            List<ChunkCursor> head;
+            synchronized (lock) {
+                files = blocks.all();
+                head = series.view(samples.time(0), samples.time(samples.size() - 1));
+            }
+            SampleList first = new SampleList(samples.size());
+            new RollupInterval(samples, 0, samples.size()).copyTo(first);
+            BitSet found = new BitSet();
+            for (SampleBlock block : files) {
+                if (block.name().mayHaveRaw(samples)) {
+                    readFirst(block.chunks(series.id), first, found);
+                }
+            }
+            head.forEach(chunks -> readFirst(chunks, first, found));
+            return first;
+        });
+    }
+
+    private static void readFirst(ChunkCursor chunks, SampleList first, BitSet found) {
+        long last = first.time(first.size() - 1);
+        for (SampleList chunk = new SampleList(0); chunks.read(first.time(0), last, chunk); chunk.clear()) {
+            for (int i = 0; i < chunk.size(); i++) {
+                int index = first.indexOf(chunk.time(i));
+                if (index >= 0 && !found.get(index)) {
+                    found.set(index);
+                    first.setValue(index, chunk.value(i));
+                }
+            }
+        }
+    }
+
     /** The coarsest resolution among the blocks of a day. */
     Resolution resolution(long day) {
         return blocks.all().stream()

@@ -3,6 +3,7 @@ package io.windlass.metrics.tsdb;
 import io.windlass.metrics.tsdb.SampleBatch.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -162,11 +163,17 @@ public final class WriteRequest {
 
     /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
     public static void write(SampleBatch batch, Consumer<byte[]> messages) {
+        write(batch, new BitSet(), messages);
+    }
+
+    /** The same, without the samples at the indexes {@code omitted}. */
+    public static void write(SampleBatch batch, BitSet omitted, Consumer<byte[]> messages) {
+        int last = omitted.previousClearBit(batch.size() - 1);
         WriteRequestBuilder writer = new WriteRequestBuilder();
-        for (int i = 0; i < batch.size(); i++) {
+        for (int i = omitted.nextClearBit(0); i <= last; i = omitted.nextClearBit(i + 1)) {
             writer.series(batch.series(i).key);
             writer.sample(batch.time(i), batch.value(i));
-            if (writer.length() > MESSAGE_BYTES || i == batch.size() - 1) {
+            if (writer.length() > MESSAGE_BYTES || i == last) {
                 messages.accept(writer.finish());
             }
         }

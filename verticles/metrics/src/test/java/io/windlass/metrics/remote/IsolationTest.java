@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.Tombstone;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IsolationTest extends ThreeStores {
     private static final Labels UP = Labels.of(Labels.METRIC, "up");
@@ -62,6 +65,69 @@ class IsolationTest extends ThreeStores {
         scrape("b", 20);
 
         assertAllHave(UP, LOAD);
+    }
+
+    private static Labels about(String target, String metric) {
+        return Labels.of(Labels.METRIC, metric, "job", target, "instance", target + ":80");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReturningNodeKeepsItsResultsAboutTargetsThatOnlyItReached(boolean deletes) throws IOException {
+        Labels ofJob = Labels.of(Labels.METRIC, "job:load", "job", "near");
+        Map<Labels, String> wanted = new TreeMap<>();
+        startAll();
+        pass(60);
+        cutOff = "a";
+        for (int second = 0; second < 40; second++) {
+            for (String target : List.of("near", "far", "both")) {
+                derive("a", about(target, "up"), now, target.equals("far") ? 0 : 1);
+                derive("b", about(target, "up"), now, target.equals("near") ? 0 : 1);
+                wanted.merge(about(target, "up"), now + "=1.0 ", String::concat);
+                derive("a", about(target, "shared"), now + 300, 9);
+                derive("b", about(target, "shared"), now, 2);
+                wanted.merge(about(target, "shared"), now + "=2.0 ", String::concat);
+                derive("a", about(target, "own"), now + 300, 7);
+            }
+            derive("a", ofJob, now + 300, 7);
+            derive("a", Labels.of(Labels.METRIC, "total"), now + 300, 7);
+            wanted.merge(about("near", "own"), (now + 300) + "=7.0 ", String::concat);
+            wanted.merge(ofJob, (now + 300) + "=7.0 ", String::concat);
+            pass(1);
+        }
+        cutOff = "";
+        pass(3);
+        if (deletes) {
+            for (Node node : nodes.values()) {
+                node.stores.of(0).catchUp().delete(new Tombstone(now, "job:load", 0, now));
+            }
+            wanted.remove(ofJob);
+        }
+        settle();
+
+        for (String name : NAMES) {
+            assertEquals(wanted, samples(name, 0), name);
+        }
+    }
+
+    @Test
+    void aKeptResultEndsWhenTheLeaderReachesItsTarget() throws IOException {
+        startAll();
+        pass(60);
+        cutOff = "a";
+        long cut = now;
+        for (int round = 0; round < 4; round++) {
+            derive("a", about("near", "up"), now, 1);
+            derive("b", about("near", "up"), now, round == 1 ? 0 : 1);
+            derive("a", about("near", "ALERTS"), now, 1);
+            pass(10);
+        }
+        cutOff = "";
+        settle();
+
+        assertEquals(
+                (cut + 10_000) + "=1.0 " + (cut + 20_000) + "=NaN ",
+                samples("c", 0).get(about("near", "ALERTS")));
     }
 
     @Test

@@ -175,6 +175,14 @@ abstract class ThreeStores {
         pass(5);
     }
 
+    /** Lets the nodes catch up, and write the winners of conflicts. */
+    void settle() throws IOException {
+        pass(60);
+        for (Node node : nodes.values()) {
+            node.stores.maintain();
+        }
+    }
+
     /** Lets a node write its head to blocks, and downsample them. */
     void compact(String name) throws IOException {
         now += HOUR;

@@ -140,7 +140,7 @@ class SeriesMemoryTest {
     void aSmallReplicaKeepsAllCopiesWithinItsMemoryAndTakesThemOver() throws IOException {
         for (int round = 0; round < 40; round++) {
             int first = round % 20 * 500;
-            store.addCopies(fill(store.batch().exempt(), number -> job("big").apply(first + number), 500, 1));
+            store.addCopies(fill(store.batch().exempt(), number -> job("big").apply(first + number), 500, 1), true);
             assertTrue(part.free() > BYTES / 10 && node.free() > -BYTES / 10, node.free() + " bytes");
         }
         store.seal();

@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb.block;
 
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
@@ -57,6 +58,12 @@ public record BlockName(long day, long first, long last, Resolution resolution) 
 
     public boolean touches(long fromMillis, long toMillis) {
         return day * DAY_MILLIS <= toMillis && (day + 1) * DAY_MILLIS > fromMillis;
+    }
+
+    /** Whether the block is raw, and one of the sorted samples lies in its day. */
+    public boolean mayHaveRaw(SampleList samples) {
+        return resolution == Resolution.RAW
+                && samples.countBefore((day + 1) * DAY_MILLIS) > samples.countBefore(day * DAY_MILLIS);
     }
 
     @Override

@@ -39,6 +39,22 @@ public final class SampleList {
         return values[index];
     }
 
+    /** Replaces the value of a raw sample. */
+    public void setValue(int index, double value) {
+        values[index] = value;
+    }
+
+    /** The index of a time in a sorted list; negative if the list lacks it. */
+    public int indexOf(long time) {
+        return Arrays.binarySearch(times, 0, size, time);
+    }
+
+    /** The number of samples before a time in a sorted list. */
+    public int countBefore(long time) {
+        int index = indexOf(time);
+        return index < 0 ? -index - 1 : index;
+    }
+
     /** Whether the list has rollup counts and sums. */
     boolean hasTotals() {
         return hasTotals;
