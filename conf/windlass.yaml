@@ -189,7 +189,7 @@ peers:              # the Raft cluster; conf/cluster.yaml is an example with thr
 
 directory:          # a Hazelcast map of leaders, for when the local replica does not know the leader
   port: 0           # the Hazelcast port; 0: disabled. Its offset from the port in peers.nodes must be
-                    # the same on all nodes. It has no authentication or TLS: use a private network
+                    # the same on all nodes. It has no authentication, and stays closed with peers.tls
 
 data:
   dir: ./data       # the data directory, which one process locks

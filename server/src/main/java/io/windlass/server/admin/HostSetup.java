@@ -284,9 +284,9 @@ final class HostSetup {
         suggest(Setting.HTTP_TLS_KEY, PemPair.keyFile(tls, NODE).toString());
         suggest(Setting.HTTP_HOST, "0.0.0.0");
         suggest(Setting.HTTP_URL, url());
-        // Debian resolves a host's own name to 127.0.1.1. The directory has no TLS, so it must not listen everywhere.
+        // Debian resolves a host's own name to 127.0.1.1.
         String host = PeerConfig.of(reader.settings()).listenHost().orElseThrow();
-        if (!IPAddress.isValid(host) && reader.settings().isDefault(Setting.DIRECTORY_PORT)) {
+        if (!IPAddress.isValid(host)) {
             suggest(Setting.PEERS_LISTEN, "0.0.0.0");
         }
         // The payment sandbox calls its own node.

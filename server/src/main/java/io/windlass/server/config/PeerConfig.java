@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a cluster's nodes.
@@ -43,6 +45,8 @@ public record PeerConfig(
         int timeoutMillis,
         int directoryPort,
         PlacementSettings placement) {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerConfig.class);
+
     /** With more replicas every write waits for more disks, and a majority is not safer. */
     private static final int REPLICAS_MAX = 7;
 
@@ -144,6 +148,12 @@ public record PeerConfig(
 
     /** The members of the directory of leaders; empty if this node has none. */
     public Optional<DirectorySettings> directory() {
+        // Any client of Hazelcast can name false leaders, and fill the heap.
+        if (tls.isPresent() && directoryPort != 0) {
+            LOG.warn(
+                    "directory.port stays closed, because it cannot authenticate nodes as peers.tls does: set it to 0");
+            return Optional.empty();
+        }
         Map<String, Address> members = alike(directoryPort, Placement.NONE);
         return members.isEmpty()
                 ? Optional.empty()

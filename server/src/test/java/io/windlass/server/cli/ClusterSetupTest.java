@@ -191,13 +191,12 @@ class ClusterSetupTest {
     }
 
     @Test
-    void aHostWithANameListensEverywhereUnlessThatWouldExposeTheDirectory() {
+    void aHostWithANameListensEverywhere() {
         on("b", "join", init()).done();
-        on("c", "init", "x", "y", "z", "--set=directory.port=7300").done();
 
         assertEquals(
-                List.of("0.0.0.0", "", ""),
-                Stream.of("a", "b", "c")
+                List.of("0.0.0.0", ""),
+                Stream.of("a", "b")
                         .map(host ->
                                 new SettingsReader().file(file(host)).settings().text(Setting.PEERS_LISTEN))
                         .toList());

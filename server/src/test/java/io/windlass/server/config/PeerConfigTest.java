@@ -62,6 +62,18 @@ class PeerConfigTest {
     }
 
     @Test
+    void aClusterWithTlsOpensNoPortWithoutAuthentication() {
+        Map<Setting, String> values = Map.of(
+                Setting.NODE_ID, "a",
+                Setting.PEERS_NODES, THREE,
+                Setting.DIRECTORY_PORT, "7200",
+                Setting.PEERS_TLS_CERTIFICATE, "a.crt",
+                Setting.PEERS_TLS_KEY, "a.key",
+                Setting.PEERS_TLS_AUTHORITY, "authority.crt");
+        assertTrue(PeerConfig.of(new Settings(values)).directory().isEmpty());
+    }
+
+    @Test
     void whatCannotBeIsRefusedWithAWord() {
         refused("d", THREE, "node.id is d");
         refused("a/b", "", "node.id is a/b");
