@@ -78,6 +78,7 @@ public final class DataGuard {
     /** Call before starting the partitions and the peer connections. */
     public Future<Void> begin(int segmentBytes) {
         return vertx.executeBlocking(() -> {
+                    DataFolders.makePrivate(disk.root());
                     Restore.begin(
                             disk,
                             entropy,

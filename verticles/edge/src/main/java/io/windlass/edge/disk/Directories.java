@@ -34,7 +34,7 @@ public final class Directories {
      * Keeps other users of the host out of a directory. A shared one, such as {@code /tmp}, and one
      * of another user stay as they are.
      */
-    static void makePrivate(Path directory) {
+    public static void makePrivate(Path directory) {
         try {
             if (((Integer) Files.getAttribute(directory, "unix:mode") & STICKY) == 0) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
