@@ -78,7 +78,8 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
                         "replicas",
                         Checklist::seesAllReplicas,
                         "a partition lacks a leader or replicas: run three nodes with peers.replicas=3, and repair"
-                                + " those that windlass status calls missing"),
+                                + " those that windlass status calls missing; set systems=all to copy a group that is"
+                                + " switched off"),
                 each(
                         "backup",
                         node -> age <= BACKUP_SECONDS_MAX && node.max("windlass_backup_failing") == 0,
@@ -119,6 +120,8 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
     private static boolean seesAllReplicas(NodeFacts node) {
         List<JsonObject> partitions = ApiForms.objects(node.cluster(), "partitions");
         return !partitions.isEmpty()
+                && ApiForms.objects(node.cluster(), "switched_off").stream()
+                        .allMatch(one -> one.getJsonArray("holders").size() >= REPLICAS_MIN)
                 && partitions.stream()
                         .allMatch(one -> one.getString("leader") != null
                                 && one.getJsonArray("replicas").size() >= REPLICAS_MIN

@@ -202,7 +202,8 @@ public final class ClusterVerbs extends Subcommand {
             @Parameters(paramLabel = "NAME") String name,
             @Option(
                             names = "--force",
-                            description = "even if fewer nodes than peers.replicas are left, or they lack memory")
+                            description = "even if fewer nodes than peers.replicas are left, or they lack memory or the"
+                                    + " data of a group that is switched off")
                     boolean isForced,
             @Mixin TargetOptions target,
             @Mixin MoveOptions options)

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class StopCheck {
     private StopCheck() {}
 
-    /** A sentence for each Raft group that would have no quorum without these nodes. */
+    /** A sentence for each Raft group that would have no quorum, or no copy, without these nodes. */
     static List<String> obstacles(JsonObject cluster, List<String> stopped) throws VerbFailure {
         Map<String, Boolean> isUp = new TreeMap<>();
         ApiForms.objects(cluster, "nodes").forEach(node -> isUp.put(node.getString("name"), node.getBoolean("up")));
@@ -42,6 +42,18 @@ final class StopCheck {
                 obstacles.add(name + " would have " + left + " of " + voters.size() + " replicas");
             }
         }
+        obstacles.addAll(onlyCopies(cluster, stopped));
         return obstacles;
+    }
+
+    private static List<String> onlyCopies(JsonObject cluster, List<String> stopped) {
+        return ApiForms.objects(cluster, "switched_off").stream()
+                .filter(one -> !one.getJsonArray("holders").isEmpty())
+                .filter(one -> one.getJsonArray("holders").stream().allMatch(stopped::contains))
+                .map(one ->
+                        "the only copy of " + one.getString("group") + " would be down, since that group is switched"
+                                + " off: keep the disk, and restart each node with systems=all")
+                .distinct()
+                .toList();
     }
 }

@@ -47,6 +47,9 @@ public final class GroupCounts {
     /** Followed by the format in which the node has run alone, which its log does not tell. */
     private static final String ALONE = "# ran alone in format ";
 
+    /** Followed by the name of a group that another node had before this one. */
+    private static final String SEEN = "# another node has ";
+
     private static final String SPLITS = ".splits";
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupCounts.class);
@@ -158,6 +161,22 @@ public final class GroupCounts {
                 .filter(line -> line.startsWith(ALONE))
                 .mapToInt(line -> Integer.parseInt(line.substring(ALONE.length())))
                 .reduce(0, Math::max);
+    }
+
+    /** Permanently stores that another node has a group, unless this one has it too. */
+    public void recordSeen(PartitionGroup group) throws IOException {
+        if (!isFounded(group)) {
+            append(SEEN + group.name() + "\n");
+        }
+    }
+
+    /** The groups of {@link #recordSeen}. */
+    public List<GroupKind> seen() throws IOException {
+        return text(disk)
+                .lines()
+                .filter(line -> line.startsWith(SEEN))
+                .flatMap(line -> GroupKind.named(line.substring(SEEN.length())).stream())
+                .toList();
     }
 
     private synchronized void append(String line) throws IOException {

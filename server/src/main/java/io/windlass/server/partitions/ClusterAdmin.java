@@ -11,11 +11,13 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.Move;
 import io.windlass.kernel.placement.PlacedNode;
 import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.Planner;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.replica.HostedPartition;
 import java.util.List;
@@ -89,6 +91,15 @@ public record ClusterAdmin(
     @Override
     public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
         Placement placement = view().placement();
+        Optional<String> stranded = strandedGroup(node);
+        if (stranded.isPresent() && !isForced) {
+            return refuse(
+                    "node",
+                    "the partition group " + stranded.get()
+                            + " is switched off, and too few running nodes have its data"
+                            + " without node " + node + ": run all nodes with systems=all until it is copied, or send"
+                            + " force=true to give it up");
+        }
         if (!view().isPlaced()) {
             return isDryRun
                     ? refuse("dry_run", "a dry run of a removal needs peers.replicas")
@@ -137,6 +148,27 @@ public record ClusterAdmin(
     @Override
     public Future<Answer> split(String group, int count, boolean isDryRun) {
         return partitions.forks().split(group, count, isDryRun);
+    }
+
+    /** A group that is switched off, and whose data most nodes would lack after the removal of {@code node}. */
+    private Optional<String> strandedGroup(String node) {
+        ClusterView view = view();
+        if (view.isPlaced() && view.isUp(node)) {
+            // That removal waits until the node has handed over all its files.
+            return Optional.empty();
+        }
+        Predicate<String> stays = Predicate.not(node::equals);
+        return partitions.placement().seen().holdersOfSwitchedOff(view).entrySet().stream()
+                .filter(holders -> {
+                    List<String> due = view.placement()
+                            .of(holders.getKey())
+                            .map(Assignment::nodes)
+                            .orElse(config.peers().names());
+                    long left = holders.getValue().stream().filter(stays).count();
+                    return due.contains(node) && left <= (due.size() - 1) / 2;
+                })
+                .map(holders -> GroupKind.having(holders.getKey()).groupName())
+                .findFirst();
     }
 
     /** Removes {@code node} from all partitions led here; completes with those that it has left. */

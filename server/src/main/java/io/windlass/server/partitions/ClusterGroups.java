@@ -30,12 +30,16 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
         }
         return partitions
                 .has(group.get())
-                .compose(isHere -> isHere || peers.isEmpty() ? Future.succeededFuture(isHere) : isElsewhere(name))
+                .compose(
+                        isHere -> isHere || peers.isEmpty() ? Future.succeededFuture(isHere) : isElsewhere(group.get()))
                 .map(exists -> exists ? List.of() : List.copyOf(group.get().numbers()));
     }
 
-    /** After a restore, one node alone has the groups. So a majority decides only if no further node answers. */
-    private Future<Boolean> isElsewhere(String group) {
+    /**
+     * After a restore, one node alone has the groups. So a majority decides only if no further node answers, and no
+     * node has ever reported the group.
+     */
+    private Future<Boolean> isElsewhere(PartitionGroup group) {
         List<String> others = List.copyOf(peers.orElseThrow().others());
         AtomicInteger denialsLeft = new AtomicInteger((others.size() + 1) / 2);
         Promise<Boolean> exists = Promise.promise();
@@ -43,7 +47,7 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
                 .map(node -> RemoteDisk.peek(
                                 peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, GroupCounts.BYTES_MAX)
                         .onSuccess(file -> {
-                            boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group + "=");
+                            boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group.name() + "=");
                             if (isListed) {
                                 exists.tryComplete(true);
                             } else {
@@ -52,10 +56,15 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
                         }))
                 .toList();
         Future.join(answers).onComplete(all -> {
-            if (all.succeeded() || denialsLeft.get() <= 0) {
+            boolean isSeen = partitions.placement().seen().has(group.kind());
+            if (all.succeeded() || (denialsLeft.get() <= 0 && !isSeen)) {
                 exists.tryComplete(false);
             } else {
-                exists.tryFail(all.cause());
+                List<String> silent = others.stream()
+                        .filter(node -> answers.get(others.indexOf(node)).failed())
+                        .toList();
+                exists.tryFail("the partition group " + group.name() + " may be on node " + String.join(" or ", silent)
+                        + ", which does not answer: start that node, or retry");
             }
         });
         return exists.future();

@@ -32,6 +32,7 @@ record ClusterState(
         out.number("replicas", placement.replicas());
         out.list("nodes", names().stream().map(this::node).toList());
         out.list("partitions", numbers().stream().map(this::partition).toList());
+        out.list("switched_off", switchedOff());
         out.flag(
                 "rebalancing",
                 !moves.isEmpty() || !placement.nodesIn(PlacedNode.State.LEAVING).isEmpty());
@@ -122,6 +123,16 @@ record ClusterState(
             out.text("group", GroupKind.having(number).groupName());
             place(out, number);
         };
+    }
+
+    private List<Document> switchedOff() {
+        return partitions.placement().seen().holdersOfSwitchedOff(view).entrySet().stream()
+                .<Document>map(holders -> out -> {
+                    out.text("partition", holders.getKey().toString());
+                    out.text("group", GroupKind.having(holders.getKey()).groupName());
+                    out.texts("holders", holders.getValue());
+                })
+                .toList();
     }
 
     private void place(DocumentWriter out, int number) {

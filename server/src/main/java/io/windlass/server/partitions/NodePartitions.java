@@ -61,7 +61,7 @@ public final class NodePartitions {
 
     /** Partitions that have not started. */
     public NodePartitions(GroupCounts counts, Replicas maker, Optional<PeerNetwork> peers) {
-        this.placement = new NodePlacement(maker, peers);
+        this.placement = new NodePlacement(maker, peers, counts);
         this.vertx = maker.vertx();
         this.context = vertx.getOrCreateContext();
         this.config = maker.config();

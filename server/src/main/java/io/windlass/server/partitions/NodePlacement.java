@@ -12,6 +12,7 @@ import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
+import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.HostedPartition;
@@ -32,6 +33,7 @@ public final class NodePlacement {
 
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
+    private final SeenGroups seen;
     private final Promise<Void> removed = Promise.promise();
 
     private volatile IntPredicate isWhole = partition -> true;
@@ -47,9 +49,14 @@ public final class NodePlacement {
     }
 
     /** A placement that has not started. */
-    public NodePlacement(Replicas maker, Optional<PeerNetwork> peers) {
+    public NodePlacement(Replicas maker, Optional<PeerNetwork> peers, GroupCounts counts) {
         this.maker = maker;
         this.peers = peers;
+        this.seen = new SeenGroups(maker.config().groups(), counts);
+    }
+
+    SeenGroups seen() {
+        return seen;
     }
 
     /** The cluster as this node sees it. Any thread. */
@@ -143,8 +150,9 @@ public final class NodePlacement {
                 world,
                 machine.links().apply(PeerLink.PLACEMENT.number()),
                 PartitionFiles.placement(),
-                new PlacementHost(maker, peers, partitions, isWhole, removed::tryComplete)));
+                new PlacementHost(maker, peers, partitions, seen, isWhole, removed::tryComplete)));
         try {
+            seen.load();
             agent().start(maker.config().groups().all().stream()
                     .flatMap(group -> group.numbers().stream())
                     .map(PartitionFiles::log)

@@ -21,6 +21,7 @@ final class PlacementHost implements ReplicaHost {
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
     private final NodePlacement.Partitions partitions;
+    private final SeenGroups seen;
     private final IntPredicate isWhole;
     private final Runnable onRemoved;
     private String lastFailure = "";
@@ -29,11 +30,13 @@ final class PlacementHost implements ReplicaHost {
             Replicas maker,
             Optional<PeerNetwork> peers,
             NodePlacement.Partitions partitions,
+            SeenGroups seen,
             IntPredicate isWhole,
             Runnable onRemoved) {
         this.maker = maker;
         this.peers = peers;
         this.partitions = partitions;
+        this.seen = seen;
         this.isWhole = isWhole;
         this.onRemoved = onRemoved;
     }
@@ -53,6 +56,7 @@ final class PlacementHost implements ReplicaHost {
         }
 
         partitions.changed(view);
+        seen.follow(view);
     }
 
     @Override

@@ -15,7 +15,8 @@ class ChecklistTest {
     private static final String ANSWERS = """
             {"node_id":"1","limits":{"key_required":true},
              "setup":{"open_peer_port":false,"sandbox":false,"ships_log":true}};
-            {"nodes":[{"name":"1"}],"partitions":[{"leader":"2","replicas":["1","2","3"],"missing":[]}]};
+            {"nodes":[{"name":"1"}],"partitions":[{"leader":"2","replicas":["1","2","3"],"missing":[]}],
+             "switched_off":[{"holders":["4","5","6"]}]};
             windlass_ready 1.0
             windlass_certificate_end_timestamp_seconds{file="a b"} 1309600
             windlass_backup_timestamp_seconds 6400
@@ -37,6 +38,7 @@ class ChecklistTest {
             certificates | 1309600     | 1309599
             replicas     | []          | ["3"]
             replicas     | :"2"        | :null
+            replicas     | 4","5       | 4
             backup       | 6400        | 6399
             backup       | failing 0   | failing 1
             site         | local 0     | local 1

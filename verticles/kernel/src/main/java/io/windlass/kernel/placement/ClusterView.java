@@ -125,6 +125,13 @@ public final class ClusterView {
                 .orElse(0);
     }
 
+    /** The partitions that the placement or a report has, without the placement's own group. */
+    public List<Integer> partitions() {
+        return known().filter(partition -> partition != Placement.OWN_GROUP)
+                .distinct()
+                .toList();
+    }
+
     private Stream<Integer> known() {
         return Stream.concat(
                 placement.partitions().keySet().stream(),
@@ -242,7 +249,7 @@ public final class ClusterView {
     }
 
     /** The nodes that are up and have files of a partition. */
-    Stream<String> holders(int partition) {
+    public Stream<String> holders(int partition) {
         return reports.keySet().stream().filter(node -> reports.get(node).held().contains(partition));
     }
 

@@ -36,7 +36,7 @@ final class EmptyGroups {
                 .unfounded(feature.group())
                 .onComplete(numbers -> home.put(() -> way.attempt(() -> {
                     if (numbers.failed()) {
-                        way.accept(NodeReplies.behind());
+                        way.accept(NodeReplies.behind(numbers.cause().getMessage()));
                     } else if (!numbers.result().isEmpty()) {
                         read.accept(
                                 new EmptyGroupRun<>(service, callers, feature, state(feature), numbers.result()), way);

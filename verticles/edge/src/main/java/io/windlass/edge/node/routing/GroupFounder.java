@@ -10,8 +10,8 @@ public interface GroupFounder {
     void found(String group);
 
     /**
-     * The numbers that the partitions of a group would get; none if any node has begun to create it. Fails if too few
-     * nodes answer.
+     * The numbers that the partitions of a group would get; none if any node has begun to create it. Fails with a
+     * sentence for the client if a node that may have it does not answer.
      */
     default Future<List<Integer>> unfounded(String group) {
         return Future.succeededFuture(List.of());

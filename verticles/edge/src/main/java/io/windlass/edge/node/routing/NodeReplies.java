@@ -65,9 +65,11 @@ final class NodeReplies {
     }
 
     static Reply behind() {
-        return Replies.unavailable(
-                Reason.REPLICA_BEHIND,
-                "this node does not have the requested position yet:" + " retry, or ask another node");
+        return behind("this node does not have the requested position yet: retry, or ask another node");
+    }
+
+    static Reply behind(String detail) {
+        return Replies.unavailable(Reason.REPLICA_BEHIND, detail);
     }
 
     /** The reason why the replica here has not served a read. */
