@@ -24,6 +24,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The systems of this server. A new one is a module in {@code verticles} and a line here. */
 public final class Features {
@@ -54,9 +56,8 @@ public final class Features {
                     .forEach(name -> announcers.put(name, feature.access().system()));
         }
         PublishingFeature<?> wallet = new WalletFeature(announcers);
-        Map<String, String> ownEvents = new LinkedHashMap<>(announcers);
-        wallet.webhookEvents()
-                .forEach(name -> ownEvents.putIfAbsent(name, wallet.access().system()));
+        var ownEvents = Stream.concat(wallet.webhookEvents().stream(), announcers.keySet().stream())
+                .collect(Collectors.toSet());
         return List.of(
                 wallet,
                 hotel,

@@ -16,7 +16,6 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,7 @@ class FormatTest {
     private final Machine machine = new Machine(
             disk,
             Limits.State.DEFAULT,
-            List.of(new WebhooksFeature(() -> 1, Map.of(), Set.of()), remarks, FormatFeature.ONLY));
+            List.of(new WebhooksFeature(() -> 1, Set.of(), Set.of()), remarks, FormatFeature.ONLY));
 
     @Test
     void anEventOfANewFormatIsWrittenWhenThatIsRaised() {

@@ -28,7 +28,7 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     private static final int KEPT_MIN = 20;
 
     /** The maximum number of finished deliveries kept per webhook. */
-    static final int KEPT_MAX = 1_000;
+    private static final int KEPT_MAX = 1_000;
 
     private static final long KEPT_NANOS = 7 * 86_400_000_000_000L;
     private static final int PENDING_BYTES = 400;

@@ -2,9 +2,6 @@ package io.windlass.features.webhooks;
 
 import io.windlass.base.wire.Urls;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -23,23 +20,16 @@ record NewWebhook(
         Webhook.Id webhook,
         Webhook.Wish wish,
         @Webhook.Concurrency Optional<Integer> maxConcurrency) {
-    Read<Command<Webhooks>> command(Entropy entropy, OwnEvents own, RecordRequest<NewWebhook> form, Request request) {
+    Read<Command<Webhooks>> command(Entropy entropy, RecordRequest<NewWebhook> form, Request request) {
         if (Urls.hasMask(wish.url())) {
             return Read.bad(FieldType.INVALID_FIELD, "url", Urls.maskRefusal("url"));
         }
-        List<String> hidden = own.hiddenFrom(request.principal());
-        Optional<String> forbidden = hidden.stream().filter(wish::wants).findFirst();
-        if (forbidden.isPresent()) {
-            String system = own.systems().get(forbidden.get());
-            String lack = Permission.lacks(request.principal(), system, Scope.READ, List.of());
-            return Read.bad(Malformed.FORBIDDEN, "events", "events matches " + forbidden.get() + ", but " + lack);
-        }
         var put = new WebhooksCommand.PutWebhook(webhook, wish, StandardWebhooks.secret(entropy));
         boolean setsLimit = maxConcurrency.isPresent() || (request.writes(5) && form.names(request, "max_concurrency"));
-        Optional<Integer> limit =
-                setsLimit ? Optional.of(maxConcurrency.orElse(Webhook.CONCURRENCY_DEFAULT)) : Optional.empty();
-        var guarded = new WebhooksCommand.PutGuardedWebhook(put, limit, hidden);
-        return Read.good(hidden.isEmpty() || !request.writes(5) ? guarded.unguarded() : guarded);
+        return Read.good(
+                setsLimit
+                        ? new WebhooksCommand.PutLimitedWebhook(put, maxConcurrency.orElse(Webhook.CONCURRENCY_DEFAULT))
+                        : put);
     }
 
     /** Starts a new cursor no later than the present ends of the other logs, whose clocks may lag. */

@@ -1,8 +1,6 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.BusinessEvent;
@@ -10,40 +8,28 @@ import io.windlass.kernel.rule.Command;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The system of each of the node's own events by its name, and the names that systems announce. */
-record OwnEvents(Map<String, String> systems, Set<String> announced) {
+/** The names of the node's own events, and those of them that systems announce. */
+record OwnEvents(Set<String> names, Set<String> announced) {
     private static final int TYPOS_MAX = 2;
 
     /** Whether events of this name are derived from the wallet's log; all others are announced. */
     boolean isDerived(String name) {
-        return systems.containsKey(name) && !announced.contains(name);
+        return names.contains(name) && !announced.contains(name);
     }
 
     boolean hasDerived(Webhook.Wish wish) {
-        return systems.keySet().stream().anyMatch(name -> isDerived(name) && wish.wants(name));
-    }
-
-    /** The names of the events that {@code caller} may not send to a URL. The scope {@code operate} may send all. */
-    List<String> hiddenFrom(Principal caller) {
-        if (caller.has(Grant.of(Scope.OPERATE))) {
-            return List.of();
-        }
-        return systems.keySet().stream()
-                .filter(name -> !caller.may(systems.get(name), Scope.READ, ""))
-                .sorted()
-                .toList();
+        return names.stream().anyMatch(name -> isDerived(name) && wish.wants(name));
     }
 
     /** A warning for each pattern that matches no name and is close to one. */
     List<String> warnings(Webhook.Wish wish) {
         return wish.events().stream()
-                .filter(pattern -> systems.keySet().stream().noneMatch(name -> Webhook.Wish.isMatch(pattern, name)))
+                .filter(pattern -> names.stream().noneMatch(name -> Webhook.Wish.isMatch(pattern, name)))
                 .flatMap(pattern -> nearest(pattern.toLowerCase(Locale.ROOT))
                         .map(name -> pattern + " is no event of the node: did you mean " + name + "?")
                         .stream())
@@ -51,7 +37,7 @@ record OwnEvents(Map<String, String> systems, Set<String> announced) {
     }
 
     private Optional<String> nearest(String pattern) {
-        return systems.keySet().stream()
+        return names.stream()
                 .flatMap(name -> Stream.of(name, subject(name) + ".*"))
                 .distinct()
                 .sorted()
@@ -90,7 +76,7 @@ record OwnEvents(Map<String, String> systems, Set<String> announced) {
 
     /** Receivers trust the node's own events, so only the node announces them. */
     Read<Command<Webhooks>> guard(WebhooksCommand.Announce message, Principal sender) {
-        return systems.containsKey(message.event()) && sender.kind() != Principal.Kind.NODE
+        return names.contains(message.event()) && sender.kind() != Principal.Kind.NODE
                 ? Read.bad(
                         Malformed.FORBIDDEN,
                         "event",

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The webhooks of one partition with their deliveries. */
@@ -110,23 +109,6 @@ public final class Webhooks {
     /** The webhook of a delivery, unless it was removed. */
     Optional<Webhook> webhookOf(Delivery delivery) {
         return webhooks.find(delivery.id().webhook()).filter(webhook -> webhook.number() == delivery.webhook());
-    }
-
-    /**
-     * Whether a kept delivery of a webhook may have one of {@code events}. Commands have no index, so this reads the
-     * newest ids, which include the finished deliveries. An older pending one may have any event.
-     */
-    boolean mayDeliver(Webhook.Id webhook, List<String> events) {
-        Line line = line(webhook);
-        long first = Math.max(1, line.last() - line.waiting() - DeliveryIndex.KEPT_MAX);
-        List<Delivery> newest = LongStream.rangeClosed(first, line.last())
-                .mapToObj(id -> deliveries.find(new Delivery.Id(webhook.tenant(), webhook.webhookId(), id)))
-                .flatMap(Optional::stream)
-                .toList();
-        return newest.stream().filter(Delivery::isPending).count() < line.waiting()
-                || newest.stream()
-                        .anyMatch(one -> events.contains(one.news().event())
-                                && webhookOf(one).isPresent());
     }
 
     /** Queues a delivery of {@code news} to {@code webhook}. */

@@ -2,7 +2,6 @@ package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.format.FormatFeature;
@@ -344,42 +343,6 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             return plain instanceof Outcome.Answered<Webhooks> && (isNew || keepsLimit)
                     ? plain
                     : Outcome.logged(new WebhooksEvent.LimitedWebhookPut(this, isNew));
-        }
-    }
-
-    /** The put of a key that may not read the events {@code hidden}. Earlier deliveries would follow a new URL. */
-    @Message(value = 0x0A1C, format = 5)
-    record PutGuardedWebhook(PutWebhook put, Optional<Integer> maxConcurrency, List<String> hidden)
-            implements WebhooksCommand, Edit<Webhooks>, AddsRows {
-        WebhooksCommand unguarded() {
-            return maxConcurrency.isPresent() ? new PutLimitedWebhook(put, maxConcurrency.get()) : put;
-        }
-
-        @Override
-        public Growth growth(Webhooks state) {
-            return put.growth(state);
-        }
-
-        @Override
-        public Optional<Document> edited(Webhooks state) {
-            return put.edited(state);
-        }
-
-        @Override
-        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
-            Optional<Webhook> before = state.webhooks.find(put.webhook());
-            if (before.isPresent()
-                    && (hidden.stream().anyMatch(before.get().wish()::wants) || diverts(state, before.get()))) {
-                return Outcome.answered(new Malformed(
-                        Malformed.FORBIDDEN,
-                        "webhook_id",
-                        "the webhook may have events that the key cannot read: create another webhook"));
-            }
-            return unguarded().decide(state, moment);
-        }
-
-        private boolean diverts(Webhooks state, Webhook before) {
-            return !before.wish().url().equals(put.wish().url()) && state.mayDeliver(before.id(), hidden);
         }
     }
 }

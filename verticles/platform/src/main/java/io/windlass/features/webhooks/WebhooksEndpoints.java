@@ -42,7 +42,7 @@ final class WebhooksEndpoints {
                         .submits(
                                 NewWebhook.class,
                                 Webhook.Shown.class,
-                                (wish, request) -> wish.command(entropy, own, FORM, request),
+                                (wish, request) -> wish.command(entropy, FORM, request),
                                 Success.DONE,
                                 Success.CREATED))),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")

@@ -24,7 +24,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -42,11 +41,11 @@ public final class WebhooksFeature
      * Creates the feature.
      *
      * @param entropy generates secrets before a request becomes a command
-     * @param reserved the names of the node's own events, each with its system in grants
+     * @param reserved the names of the node's own events
      * @param announced those of them that systems announce; the others are derived from the log
      */
-    public WebhooksFeature(Entropy entropy, Map<String, String> reserved, Set<String> announced) {
-        this.own = new OwnEvents(Map.copyOf(reserved), Set.copyOf(announced));
+    public WebhooksFeature(Entropy entropy, Set<String> reserved, Set<String> announced) {
+        this.own = new OwnEvents(Set.copyOf(reserved), Set.copyOf(announced));
         this.entropy = entropy;
     }
 

@@ -22,7 +22,6 @@ import io.windlass.kernel.rule.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -35,7 +34,7 @@ class CursorsTest {
     private static final String HOOK = " /v1/webhooks/{webhook_id}";
 
     private final WebhooksFeature feature =
-            new WebhooksFeature(() -> 7, Map.of("transfer.succeeded", "wallet", "hold.placed", "wallet"), Set.of());
+            new WebhooksFeature(() -> 7, Set.of("transfer.succeeded", "hold.placed"), Set.of());
     private final List<LiveRun<Webhooks>> logs =
             new ArrayList<>(CalledGroup.of(feature, 2).partitions());
     private final CalledGroup<Webhooks> group = new CalledGroup<>(feature, logs);

@@ -13,14 +13,13 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeliveryLimitsTest {
     private static final String HOOK = " /v1/webhooks/{webhook_id}";
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Map.of(), Set.of());
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of(), Set.of());
     private final CalledFeature<Webhooks> called = new CalledFeature<>(feature);
     private final LiveRun<Webhooks> live = called.live();
     private final Webhooks committed = feature.state(live.tables().committed());

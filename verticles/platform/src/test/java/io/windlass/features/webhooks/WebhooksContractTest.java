@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WebhooksContractTest {
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Map.of(), Set.of());
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of(), Set.of());
 
     @Seeds(10)
     void webhooksKeepTheContractOfFeatures(long seed) {
