@@ -4,6 +4,7 @@ import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
+import io.windlass.features.friends.state.Postponement;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
@@ -30,6 +31,20 @@ final class Expiry {
         @Override
         public void evolve(Friends state, Moment moment) {
             state.put(cause.wish().pair(), sides, false);
+        }
+    }
+
+    /** The requesting user has begun a {@link Postponement}, or the request has ended one. */
+    @Message(value = 0x04A2, format = 5)
+    record PostponementSet(Share cause, boolean isPostponed) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            Befriend wish = cause.wish();
+            if (isPostponed) {
+                state.postponements.put(new Postponement(wish.pair(), wish.isByFirst()));
+            } else {
+                state.postponements.remove(wish.pair());
+            }
         }
     }
 

@@ -19,6 +19,7 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
                 ForgetErasure.ErasureForgotten,
                 Expiry.ExpirySet,
                 Expiry.OwnExpirySet,
+                Expiry.PostponementSet,
                 Expiry.ExpiriesCopied,
                 Expiry.SharingExpired,
                 UserDeletion.UserDeleted,

@@ -165,7 +165,7 @@ record Relate(Move move, Share terms) implements FriendsCommand, Edit<Friends> {
                     pair);
             state.endInvitation(pair);
             if (link.isBlock()) {
-                state.put(pair, Expiries.Sides.NONE, false);
+                state.removeExpiries(pair);
             }
         }
 

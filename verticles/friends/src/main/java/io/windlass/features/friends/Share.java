@@ -33,7 +33,7 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Outcome<Friends> plain = until(endNanos(state)).decide(state, moment);
         boolean isNew = known(state).isEmpty();
-        if (!(plain instanceof Outcome.Logged<Friends>) && (isNew || keepsSides(state))) {
+        if (!(plain instanceof Outcome.Logged<Friends>) && (isNew || (keepsSides(state) && !endsPostponement(state)))) {
             return plain;
         }
         return isNew && !isByKey
@@ -41,8 +41,17 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
                 : logged(state, isNew, moment);
     }
 
-    /** Logs the terms. Up to format 4, every friendship ends with the later expiry of its users. */
+    /** Logs the terms, and from format 5 on the beginning or end of a postponement. */
     Outcome.Logged<Friends> logged(Friends state, boolean isNew, Moment moment) {
+        Outcome.Logged<Friends> terms = terms(state, isNew, moment);
+        if (endsPostponement(state)) {
+            return terms.preferablyWith(new Expiry.PostponementSet(this, false));
+        }
+        return postponed(state).isPresent() ? terms.preferablyWith(new Expiry.PostponementSet(this, true)) : terms;
+    }
+
+    /** Up to format 4, every friendship ends with the later expiry of its users. */
+    private Outcome.Logged<Friends> terms(Friends state, boolean isNew, Moment moment) {
         Precision shown = wish.shown(state, moment);
         long endNanos = endNanos(state);
         long olderEndNanos = keepsSides(state) ? endNanos : sides(state).last().orElseThrow();
@@ -69,7 +78,19 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
 
     private Expiries.Sides sides(Friends state) {
         Expiries.Sides before = state.sides(wish.pair());
-        return keepsEnd ? before : withEnd(before, known(state));
+        if (keepsEnd) {
+            return before;
+        }
+        boolean isFirst = wish.isByFirst();
+        Expiries.Sides after = before.with(isFirst, Optional.of(wish.endNanos()));
+        if (overrulesPostponement(state)) {
+            return after.with(!isFirst, Optional.empty());
+        }
+        // In a temporary friendship, the friend has agreed to its end, and to no later time.
+        return postponed(state)
+                .filter(one -> one.shown(!isFirst) != Precision.OFF)
+                .map(one -> after.with(!isFirst, Optional.of(one.endNanos())))
+                .orElse(after);
     }
 
     /** Only a key that joins two strangers makes a temporary friendship, and only a key shortens one. */
@@ -78,7 +99,7 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
             return isByKey ? wish.endNanos() : Long.MAX_VALUE;
         }
         long before = known(state).orElseThrow().endNanos();
-        if (keepsSides(state) || before == Long.MAX_VALUE) {
+        if (keepsEnd || (before == Long.MAX_VALUE && !overrulesPostponement(state))) {
             return before;
         }
         return isByKey ? sides(state).last().orElseThrow() : Math.max(before, wish.endNanos());
@@ -88,14 +109,27 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
         return new Befriend(wish.pair(), wish.isByFirst(), wish.precision(), endNanos);
     }
 
-    private Expiries.Sides withEnd(Expiries.Sides before, Optional<Friendship> known) {
-        boolean isFirst = wish.isByFirst();
-        Expiries.Sides after = before.with(isFirst, Optional.of(wish.endNanos()));
-        // In a temporary friendship, the friend has agreed to its end, and to no later time.
-        return known.filter(one -> !isByKey && before.own(!isFirst).isEmpty())
-                .filter(one -> one.link() == Link.FRIENDS && one.shown(!isFirst) != Precision.OFF)
-                .filter(one -> wish.endNanos() > one.endNanos())
-                .map(one -> after.with(!isFirst, Optional.of(one.endNanos())))
-                .orElse(after);
+    /** The friendship, if a user postpones its end and the friend has no expiry. */
+    private Optional<Friendship> postponed(Friends state) {
+        return known(state)
+                .filter(one -> !keepsEnd && !isByKey && wish.endNanos() > one.endNanos())
+                .filter(one -> one.link() == Link.FRIENDS)
+                .filter(one -> state.sides(wish.pair()).own(!wish.isByFirst()).isEmpty());
+    }
+
+    /** A postponement ends when a key overrules it, or the other user gets an expiry of their own. */
+    private boolean endsPostponement(Friends state) {
+        return !keepsEnd && (overrulesPostponement(state) || isPostponedBy(state, !wish.isByFirst()));
+    }
+
+    private boolean overrulesPostponement(Friends state) {
+        return isByKey && isPostponedBy(state, wish.isByFirst());
+    }
+
+    private boolean isPostponedBy(Friends state, boolean isFirst) {
+        return state.postponements
+                .find(wish.pair())
+                .filter(one -> one.isByFirst() == isFirst)
+                .isPresent();
     }
 }

@@ -1,6 +1,5 @@
 package io.windlass.features.friends;
 
-import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.kernel.answer.Answer;
@@ -15,7 +14,7 @@ record Unfriended(Unfriend cause) implements FriendsEvent {
         Friendship before = state.friendship(cause.pair()).orElseThrow();
         state.put(before.ended(Friendship.State.END_TO_TELL, moment.timeNanos()), cause.pair());
         state.endInvitation(cause.pair());
-        state.put(cause.pair(), Expiries.Sides.NONE, false);
+        state.removeExpiries(cause.pair());
     }
 
     @Override

@@ -29,6 +29,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application changes the friendships of users in three partitions, against a model. */
 class FriendshipModelTest {
@@ -176,6 +179,49 @@ class FriendshipModelTest {
         assertEquals("off null", members(group.call("GET" + FRIEND, "user_id", "ben", "friend_id", "ann")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"ann, ben, 9, exact", "ben, ann, 9, off", "ann, ben, , off", "ben, ann, , exact"})
+    void aKeyShortensATemporaryFriendshipThatAUserHasPostponed(
+            String courier, String customer, Integer hours, String precision) {
+        setExpiry("PUT" + FRIEND, courier, customer, 5);
+        group.call("PUT" + FRIEND, "user_id", customer, "friend_id", courier, "precision", precision);
+        setExpiry("POST" + FRIEND + "/share", courier, customer, hours);
+
+        setExpiry("PUT" + FRIEND, courier, customer, 1);
+
+        passTwoHours();
+        checkState(customer, courier, "none");
+    }
+
+    @Test
+    void aKeyShortensATemporaryFriendshipToTheExpiryOfItsUser() {
+        setExpiry("PUT" + FRIEND, "ann", "ben", 5);
+        setExpiry("POST" + FRIEND + "/share", "ann", "ben", 1);
+
+        setExpiry("PUT" + FRIEND, "ann", "ben", 1);
+
+        passTwoHours();
+        checkState("ben", "ann", "none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPostponementEndsWithItsFriendshipOrTheFriendsOwnChoice(boolean isRenewed) {
+        setExpiry("PUT" + FRIEND, "ann", "ben", 5);
+        setExpiry("POST" + FRIEND + "/share", "ann", "ben", null);
+        if (isRenewed) {
+            group.call("DELETE" + FRIEND, "user_id", "ann", "friend_id", "ben");
+            group.call("PUT" + FRIEND, "user_id", "ann", "friend_id", "ben");
+        } else {
+            setExpiry("POST" + FRIEND + "/share", "ben", "ann", 5);
+        }
+
+        setExpiry("PUT" + FRIEND, "ann", "ben", 1);
+
+        passTwoHours();
+        checkState("ben", "ann", "friends");
+    }
+
     @Test
     void aHiddenUserCanSetTheExpiryBeforeThePrecision() {
         String share = "POST" + FRIEND + "/share";
@@ -226,6 +272,19 @@ class FriendshipModelTest {
             assertEquals(
                     "exact null",
                     members(group.call("POST" + FRIEND + "/accept", "user_id", friend, "friend_id", "al")));
+        }
+    }
+
+    private void setExpiry(String route, String user, String friend, Integer hours) {
+        Object end = hours == null ? FieldType.NULL : Timestamps.format(now + hours * HOUR);
+        group.call(route, "user_id", user, "friend_id", friend, "expires_at", end);
+        carry();
+    }
+
+    private void passTwoHours() {
+        for (int turn = 0; turn < 2; turn++) {
+            group.partitions().forEach(run -> run.pass(HOUR + 1));
+            carry();
         }
     }
 

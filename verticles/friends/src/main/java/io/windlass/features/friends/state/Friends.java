@@ -29,7 +29,8 @@ public final class Friends implements DeletedUser.Source {
             Erasure.ROWS,
             Invitation.ROWS,
             Expiries.ROWS,
-            DeletedUser.ROWS);
+            DeletedUser.ROWS,
+            Postponement.ROWS);
 
     private final Records<UserId, UserProfile> users;
     public final NameIndex<UserProfile> usersByName;
@@ -41,6 +42,7 @@ public final class Friends implements DeletedUser.Source {
     public final SortedRecords<Invitation> oldInvitations;
     private final Records<Expiries.Users, Expiries> expiries;
     private final SortedRecords<Expiries> expiriesByTime;
+    public final Records<Pair, Postponement> postponements;
     private final Records<Id128, DeletedUser> deleted;
     private final SortedRecords<DeletedUser> deletedInOrder;
     public final Forks forks;
@@ -62,6 +64,7 @@ public final class Friends implements DeletedUser.Source {
         texts = source.bytes();
         expiries = Expiries.ROWS.in(source);
         expiriesByTime = expiries.sortedBy(Expiries::wakeNanos);
+        postponements = Postponement.ROWS.in(source);
         deleted = DeletedUser.ROWS.in(source);
         deletedInOrder = deleted.sortedBy(DeletedUser::sequence);
         friendships.follow(graph);
@@ -205,6 +208,12 @@ public final class Friends implements DeletedUser.Source {
         }
     }
 
+    /** Removes the expiries of a friendship that ends. */
+    public void removeExpiries(Pair pair) {
+        put(pair, Expiries.Sides.NONE, false);
+        postponements.removeIfPresent(pair);
+    }
+
     /** Returns the friendships in which a user's sharing has expired. */
     public List<Pair> dueOnOneSide(Deadlines deadlines, int countMax) {
         return expiriesByTime.due(Long.MIN_VALUE, deadlines, countMax).stream()
@@ -286,6 +295,7 @@ public final class Friends implements DeletedUser.Source {
                 .routed(UserProfile.ROWS, row -> row.id().route())
                 .routed(DeletedUser.ROWS, row -> row.id().route())
                 .routed(Invitation.ROWS, row -> row.pair().toFirst())
+                .routed(Postponement.ROWS, row -> row.pair().toFirst())
                 .copied(Erasure.ROWS)
                 .by(Friends::divide, Friendship.ROWS, FriendCount.ROWS, Expiries.ROWS);
     }
