@@ -56,6 +56,7 @@ import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.Delivered;
+import io.windlass.features.queue.topics.EndEpoch;
 import io.windlass.features.queue.topics.ForgetFragments;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
@@ -160,7 +161,8 @@ final class QueueMessages {
             ParticipantCommand.class,
             OutboxCommand.class,
             BeginIncarnation.class,
-            SkipOffsets.class);
+            SkipOffsets.class,
+            EndEpoch.class);
     static final List<MessageType<Event<Topics>>> EVENTS = MessageTypes.of(
             TopicPut.class,
             TopicRemoved.class,
@@ -219,7 +221,8 @@ final class QueueMessages {
             ParticipantEvent.class,
             OutboxEvent.class,
             BeginIncarnation.IncarnationBegun.class,
-            SkipOffsets.OffsetsSkipped.class);
+            SkipOffsets.OffsetsSkipped.class,
+            EndEpoch.EpochEnded.class);
 
     private QueueMessages() {}
 }

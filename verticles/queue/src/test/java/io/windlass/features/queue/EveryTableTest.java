@@ -75,7 +75,8 @@ class EveryTableTest {
         });
         empties(
                 "pages stored-indexes large-batches topics topic-configs topic-shares lanes purges compactions"
-                        + " newest-timestamps older-timestamps id-windows sent-ids delayed-messages offset-gaps",
+                        + " newest-timestamps older-timestamps id-windows sent-ids delayed-messages offset-gaps"
+                        + " lane-epochs",
                 () -> {
                     List.of("jobs", "state").forEach(topic -> user.queue.run(user.broker.removeTopic(0, topic)));
                     settle(Duration.ZERO);

@@ -151,7 +151,7 @@ record RemoteTopics(Remote remote, Logs logs) {
     private record Describe(Topic.Id id, TopicTerms terms) implements RowLookup<Topics, ConfiguredTopic> {
         @Override
         public ConfiguredTopic read(Topics rows, Moment now) {
-            return topic(id, terms, rows.deliveriesMax(id));
+            return topic(id, terms, rows.deliveries.limit(id));
         }
     }
 

@@ -2,9 +2,11 @@ package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.workers.Claim;
 import io.windlass.features.queue.workers.Claimed;
 import io.windlass.features.queue.workers.FindWork;
+import io.windlass.features.queue.workers.KeyFence;
 import io.windlass.features.queue.workers.Work;
 import io.windlass.features.queue.workers.Worker;
 import io.windlass.kernel.answer.Answer;
@@ -28,6 +30,7 @@ public final class ClaimRound {
     private final MessageStore store;
     private final Optional<Boolean> pollsAhead;
     private final List<Polled.Given> messages = new ArrayList<>();
+    private List<KeyFence> fences = List.of();
     private int bytes;
 
     /** The refusal that the member gets if it gets no message. */
@@ -49,10 +52,19 @@ public final class ClaimRound {
     }
 
     private Step<Topics, PollRound.Ending> run(long waitNanos) {
-        return store.find(round, this::worker, waitNanos, /* prepares= */ true)
+        return find(waitNanos, /* prepares= */ true)
                 .then(found -> found.isEmpty()
                         ? Plan.done(PollRound.Ending.idle(waitNanos))
                         : prepare(found).then(this::claimAll));
+    }
+
+    private Step<Topics, Map<Integer, Work>> find(long waitNanos, boolean prepares) {
+        Step<Topics, List<KeyFence>> reading =
+                request.share() == Sharing.KEYS ? KeyFence.read(request.group(), round.lanes()) : Plan.done(List.of());
+        return reading.then(read -> {
+            fences = read;
+            return store.find(round, this::worker, waitNanos, prepares);
+        });
     }
 
     /** Submits the preparations, and then looks again. It does so once, since further ones can always be due. */
@@ -63,7 +75,7 @@ public final class ClaimRound {
         return all.isEmpty()
                 ? Plan.done(found)
                 : Plan.each(all, one -> Plan.submit(one).recover(this::note))
-                        .then(() -> store.find(round, this::worker, 0, /* prepares= */ false));
+                        .then(() -> find(0, /* prepares= */ false));
     }
 
     private Step<Topics, PollRound.Ending> claimAll(Map<Integer, Work> found) {
@@ -117,7 +129,8 @@ public final class ClaimRound {
                 log == poll.coordinator,
                 request.share(),
                 request.limit() - messages.size(),
-                pollsAhead.orElse(round.group().predatesFormat5()));
+                pollsAhead.orElse(round.group().predatesFormat5()),
+                fences);
     }
 
     /** A command that came too late is no failure. */

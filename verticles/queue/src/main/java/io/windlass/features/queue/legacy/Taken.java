@@ -33,7 +33,7 @@ public record Taken(Take cause) implements QueueEvent {
         Span old = portion.isNew()
                 ? Span.of(portion.from(), portion.to(), false)
                 : before.open(portion.from(), portion.deliveries()).orElseThrow();
-        int deliveriesMax = state.deliveriesMax(new Topic.Id(take.group().tenant(), portion.topic()));
+        int deliveriesMax = state.deliveries.limit(new Topic.Id(take.group().tenant(), portion.topic()));
         return Optional.of(old.between(portion.from(), portion.to())
                         .delivered(moment.timeNanos() + take.visibleNanos(), deliveriesMax))
                 .filter(one -> take.visibleNanos() > 0);

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
@@ -34,6 +35,14 @@ public final class Deliveries {
     /** Whether the log has the rules of format 4. Until then its events change the rows as their releases do. */
     public boolean isRevised() {
         return topics.count(Counter.RECEIPTS) > 0;
+    }
+
+    /** The delivery limit of a topic. */
+    public int limit(Topic.Id topic) {
+        return topics.topics
+                .find(topic)
+                .map(found -> found.terms().maxDeliveries())
+                .orElse(Topic.Terms.USUAL_DELIVERIES);
     }
 
     /** Whether polls may add rows however full the memory is. */

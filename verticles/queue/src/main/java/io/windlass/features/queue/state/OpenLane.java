@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -69,10 +70,16 @@ public final class OpenLane {
         return id;
     }
 
-    /** The open messages from {@code start} on that the member {@code holder} may be given, in order. */
-    public LongStream ready(Sharing share, long holder, long start) {
+    /**
+     * The open messages from {@code start} on that the member {@code holder} may be given, in order.
+     *
+     * @param fence admits the messages of a group that shares by key
+     */
+    public LongStream ready(Sharing share, long holder, long start, Predicate<Keyed> fence) {
         if (share == Sharing.KEYS) {
-            return unread(start).findFirst().isPresent() ? LongStream.empty() : offsets(heads, start, Long.MAX_VALUE);
+            return unread(start).findFirst().isPresent()
+                    ? LongStream.empty()
+                    : keys(heads, start, Long.MAX_VALUE).filter(fence).mapToLong(Keyed::offset);
         }
         long end = backlogStart();
         Entry firstOut = out.ceiling(Entry.at(start));
@@ -122,6 +129,24 @@ public final class OpenLane {
     /** The messages from {@code start} on whose key is not known. */
     public LongStream unread(long start) {
         return offsets(unread, start, Long.MAX_VALUE);
+    }
+
+    /** The open messages in {@code [from, to)} with a known key, and the backlogs of keys that have no open one. */
+    public Stream<Keyed> unfinished(long from, long to) {
+        Stream<Keyed> open = Stream.concat(keys(ordinary, from, to), keys(redriven, from, to))
+                .filter(one -> one.hash() != Keyed.NO_KEY && one.hash() != Keyed.UNREAD);
+        Stream<Keyed> due = drained.stream()
+                .map(one -> new Keyed(Math.max(from, one.from()), one.id().key()))
+                .takeWhile(one -> one.offset() < to);
+        return Stream.concat(open, due);
+    }
+
+    /** The first offset from {@code start} on that is open, or begins the backlog of a key with no open message. */
+    public long oldest(long start) {
+        long open = Math.min(first(ordinary, start), firstRedriven(start));
+        return drained.isEmpty()
+                ? open
+                : Math.min(open, Math.max(start, drained.first().from()));
     }
 
     /** Counts the open messages of a key, up to {@code limit}. */
@@ -237,6 +262,11 @@ public final class OpenLane {
 
     private static long first(NavigableSet<Entry> set, long start) {
         return offsets(set, start, Long.MAX_VALUE).findFirst().orElse(Long.MAX_VALUE);
+    }
+
+    private static Stream<Keyed> keys(NavigableSet<Entry> set, long from, long to) {
+        return set.subSet(Entry.at(from), Entry.at(Math.max(from, to))).stream()
+                .map(one -> new Keyed(one.offset, one.key));
     }
 
     private static LongStream offsets(NavigableSet<Entry> set, long from, long to) {

@@ -47,7 +47,8 @@ public final class Topics {
                     SendOutbox.TABLES,
                     Transactions.TABLES,
                     TimeBounds.TABLES,
-                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS, RosterEntry.ROWS, PolledLane.ROWS, Backlog.ROWS))
+                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS, RosterEntry.ROWS, PolledLane.ROWS, Backlog.ROWS),
+                    List.of(Epochs.ROWS))
             .flatMap(List::stream)
             .toList();
 
@@ -76,6 +77,7 @@ public final class Topics {
     public final TopicConfigs configs;
     public final Records<TopicPartition.Id, Purge> purges;
     public final Records<TopicPartition.Id, OffsetGaps> gaps;
+    public final Records<TopicPartition.Id, Epochs> epochs;
     public final TimeBounds timestamps;
     public final Records<Long, LargeBatch> largeBatches;
     public final RowHolders holders = new RowHolders(this);
@@ -102,6 +104,7 @@ public final class Topics {
         this.outbox = new SendOutbox(source);
         this.purges = Purge.ROWS.in(source);
         this.gaps = OffsetGaps.ROWS.in(source);
+        this.epochs = Epochs.ROWS.in(source);
         this.largeBatches = LargeBatch.ROWS.in(source);
         this.configs = new TopicConfigs(source);
         this.timestamps = new TimeBounds(source, this);
@@ -208,6 +211,7 @@ public final class Topics {
             timestamps.remove(lane.id());
             purges.removeIfPresent(lane.id());
             gaps.removeIfPresent(lane.id());
+            epochs.removeIfPresent(lane.id());
             compactions.remove(lane.id());
             if (lane.isEmpty()) {
                 pages.removeIfPresent(IndexPage.Id.of(lane.id(), lane.lastPage()));
@@ -221,11 +225,6 @@ public final class Topics {
     /** The committed topics of a tenant whose home this log is. */
     public List<Topic> topics(int tenant) {
         return topicsHere(tenant).stream().filter(spreads::isHome).toList();
-    }
-
-    /** The delivery limit of a topic. */
-    public int deliveriesMax(Topic.Id topic) {
-        return topics.find(topic).map(found -> found.terms().maxDeliveries()).orElse(Topic.Terms.USUAL_DELIVERIES);
     }
 
     private Stream<TopicPartition> lanes(Topic topic) {

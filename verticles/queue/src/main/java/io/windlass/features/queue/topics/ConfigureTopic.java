@@ -65,6 +65,9 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
                 before.isEmpty() ? state.next(Counter.TOPICS) : after.topic().number();
         TopicConfigured event = new TopicConfigured(
                 this, number, after.topic().terms(), after.settings().config(), before.isEmpty());
-        return SkipOffsets.after(event, Stream.of(change.id()), state, moment);
+        return EndEpoch.before(
+                SkipOffsets.after(event, Stream.of(change.id()), state, moment),
+                Stream.of(new EndEpoch(change.id(), event.terms().partitions())),
+                state);
     }
 }

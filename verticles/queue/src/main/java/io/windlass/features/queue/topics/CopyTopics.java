@@ -4,10 +4,12 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Brings the copies of spread topics up to date. Their home has admitted the changes, and a refusal
@@ -26,10 +28,13 @@ public record CopyTopics(int home, int log, int logs, List<Spreads.Change> chang
 
     Outcome<Topics> decide(QueueEvent copied, Topics state, Moment moment) {
         List<Spreads.Change> missing = missing(state);
-        return missing.isEmpty()
-                ? UNCHANGED
-                : SkipOffsets.after(
-                        copied, missing.stream().map(Spreads.Change::id).distinct(), state, moment);
+        if (missing.isEmpty()) {
+            return UNCHANGED;
+        }
+        Stream<Topic.Id> topics = missing.stream().map(Spreads.Change::id).distinct();
+        Stream<EndEpoch> endings = missing.stream()
+                .flatMap(change -> change.terms().map(terms -> new EndEpoch(change.id(), terms.partitions())).stream());
+        return EndEpoch.before(SkipOffsets.after(copied, topics, state, moment), endings, state);
     }
 
     List<Spreads.Change> missing(Topics state) {

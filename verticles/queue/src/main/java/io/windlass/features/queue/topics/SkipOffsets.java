@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 @Message(value = 0x081E, format = 4)
 public record SkipOffsets(int incarnation, Topic.Id topic) implements FreeingCommand {
     /** The outcome that logs {@code change}, which may add partitions to {@code topics}, and then their gaps. */
-    static Outcome<Topics> after(QueueEvent change, Stream<Topic.Id> topics, Topics state, Moment moment) {
+    static Outcome.Logged<Topics> after(QueueEvent change, Stream<Topic.Id> topics, Topics state, Moment moment) {
         if (state.incarnation() == 0) {
-            return Outcome.logged(change);
+            return new Outcome.Logged<>(List.of(change));
         }
         List<Event<Topics>> events = new ArrayList<>(List.of(change));
         topics.forEach(topic -> events.add(new SkipOffsets(state.incarnation(), topic).event(moment)));

@@ -74,7 +74,7 @@ public record FindWork(
         Work work = new Work(prepares ? due(rows, all, timeNanos) : List.of(), offered);
         boolean wantsMore =
                 prepares && candidates.stream().mapToLong(Candidate::ready).sum() < worker.limit();
-        List<KeyScan> scans = wantsMore ? KeyScan.needed(rows, lanes, worker.share()) : List.of();
+        List<KeyScan> scans = wantsMore ? KeyScan.needed(rows, lanes, worker) : List.of();
         if (!scans.isEmpty() && isOwn(rows, scans.get(0), timeNanos)) {
             return KeyScan.run(rows, worker, scans, unpacker, opening -> found.accept(work.and(opening)));
         }

@@ -41,9 +41,10 @@ record KeyScan(GroupLane lane, Purpose purpose, long from, long end, Optional<Ba
     record Keys(KeyScan scan, long to, List<Keyed> messages) {}
 
     /** The scans that some lanes need, the oldest messages first. */
-    static List<KeyScan> needed(Topics rows, List<GroupLane> lanes, Sharing share) {
+    static List<KeyScan> needed(Topics rows, List<GroupLane> lanes, Worker worker) {
         return lanes.stream()
-                .flatMap(lane -> of(rows, lane, share).stream())
+                .flatMap(lane -> of(rows, lane, worker.share()).stream())
+                .filter(scan -> !scan.isFenced(worker))
                 .filter(scan -> !rows.readers.spans.existIn(scan.lane.id()))
                 .sorted(Comparator.comparingLong(scan -> rows.indexes.sequenceNear(scan.lane.partition(), scan.from)))
                 .limit(LANES_MAX)
@@ -86,6 +87,12 @@ record KeyScan(GroupLane lane, Purpose purpose, long from, long end, Optional<Ba
                 .or(() -> Optional.of(
                         new KeyScan(lane, Purpose.NEW, next, rows.stableEnd(lane.partition()), Optional.empty())))
                 .filter(scan -> scan.from < scan.end);
+    }
+
+    /** New messages that no member may take yet stay in the log, where they take no memory. */
+    private boolean isFenced(Worker worker) {
+        return purpose == Purpose.NEW
+                && lane.epoch(from) > worker.fence(lane.topic()).epoch();
     }
 
     private static List<Keys> readAll(MessageDecoder reader, Map<KeyScan, LaneIndex> scans) {

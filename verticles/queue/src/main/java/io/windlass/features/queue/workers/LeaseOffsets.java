@@ -74,7 +74,7 @@ public record LeaseOffsets(Take take, long holder, long gapFrom) implements Free
             Take take = cause.take;
             Deliveries rows = state.deliveries;
             Progress progress = state.readers.progress(take.group(), take.enter(state, portion, moment));
-            int deliveriesMax = state.deliveriesMax(new Topic.Id(take.group().tenant(), portion.topic()));
+            int deliveriesMax = state.deliveries.limit(new Topic.Id(take.group().tenant(), portion.topic()));
             int receipt = rows.receipt();
             for (long offset = portion.from(); offset < portion.to(); offset++) {
                 Delivery.Id id = progress.id().at(offset);

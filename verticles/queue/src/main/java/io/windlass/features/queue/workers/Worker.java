@@ -14,9 +14,23 @@ import java.util.List;
  * @param limit the most messages that it takes
  * @param pollsAhead whether it gets later messages of its partition while it holds earlier ones. Programs of 0.4.0 may
  *     rely on that, but after a lost answer it breaks the order
+ * @param fences those of its topics, if it shares by key
  */
 public record Worker(
-        Group.Id group, String member, boolean isCoordinator, Sharing share, int limit, boolean pollsAhead) {
+        Group.Id group,
+        String member,
+        boolean isCoordinator,
+        Sharing share,
+        int limit,
+        boolean pollsAhead,
+        List<KeyFence> fences) {
+    KeyFence fence(String topic) {
+        return fences.stream()
+                .filter(one -> one.topic().equals(topic))
+                .findFirst()
+                .orElseGet(() -> new KeyFence(topic, Integer.MAX_VALUE, List.of()));
+    }
+
     long holder() {
         return Delivery.holderOf(member);
     }

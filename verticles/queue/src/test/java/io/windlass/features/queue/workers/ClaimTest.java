@@ -186,8 +186,8 @@ class ClaimTest {
     }
 
     private List<Long> claim(Sharing share) {
-        Answer answer =
-                shop.live().submit(new Claim(new Worker(GROUP, "m", false, share, 1, false), LANES, 1, false, true));
+        Answer answer = shop.live()
+                .submit(new Claim(new Worker(GROUP, "m", false, share, 1, false, List.of()), LANES, 1, false, true));
         return answer.isStale()
                 ? List.of()
                 : Claimed.of(answer, LANES).portions().stream()
@@ -197,7 +197,13 @@ class ClaimTest {
 
     private static FindWork find(Sharing share, int limit) {
         return new FindWork(
-                new Worker(GROUP, "m", false, share, limit, false), Group.State.NEW, NAMES, 0, 1, true, Unpacker.NONE);
+                new Worker(GROUP, "m", false, share, limit, false, List.of()),
+                Group.State.NEW,
+                NAMES,
+                0,
+                1,
+                true,
+                Unpacker.NONE);
     }
 
     private void await(Sharing share, int limit) {
