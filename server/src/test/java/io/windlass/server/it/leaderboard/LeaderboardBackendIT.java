@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A leaderboard whose ranks Redis knows answers like one whose ranks the node knows. */
 class LeaderboardBackendIT {
     private static final int PLAYERS = 60;
-    private static final long LARGE = 9_000_000_000_000L;
+    private static final long LARGE = 1L << 60;
     private static final String NOT = "not-executed";
 
     /**

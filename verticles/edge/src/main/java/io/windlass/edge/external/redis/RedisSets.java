@@ -7,7 +7,6 @@ import io.vertx.redis.client.Response;
 import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.spi.ranks.SortedSets;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,13 +132,8 @@ public record RedisSets(RedisClient client, Supplier<List<Integer>> partitions) 
         return found;
     }
 
-    /** Redis may write a large score with an exponent, and round it beyond a {@code long}. */
+    /** Redis may write only the first 17 digits of a large score, which identify its {@code double}. */
     private static Member member(String name, Response score) {
-        return new Member(
-                name,
-                new BigDecimal(score.toString())
-                        .min(BigDecimal.valueOf(Long.MAX_VALUE))
-                        .max(BigDecimal.valueOf(Long.MIN_VALUE))
-                        .longValue());
+        return new Member(name, (long) Double.parseDouble(score.toString()));
     }
 }

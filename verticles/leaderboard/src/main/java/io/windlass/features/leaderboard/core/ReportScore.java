@@ -121,6 +121,12 @@ public record ReportScore(
         if (after.isEmpty()) {
             return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
         }
+        if (board.rules().isOutside() && !after.equals(before.map(Score::points))) {
+            Optional<Malformed> misfit = misfitInRedis(after.get().first());
+            if (misfit.isPresent()) {
+                return Outcome.answered(misfit.get());
+            }
+        }
         Scored scored = new Scored(
                 board.number(),
                 board.member(player),
@@ -136,6 +142,20 @@ public record ReportScore(
         return outdatesMetadata
                 ? logged.behind(PlayerCommand.texts(scored, player, Profile.Change.NO_METADATA))
                 : logged;
+    }
+
+    /** Redis ranks a member by one {@code double}. */
+    private Optional<Malformed> misfitInRedis(long score) {
+        if (report.second().orElse(0L) != 0) {
+            return Optional.of(new Malformed(
+                    FieldType.INVALID_FIELD, "subscore", "a leaderboard with backend redis has no subscores"));
+        }
+        return (long) (double) score == score
+                ? Optional.empty()
+                : Optional.of(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        report.field(),
+                        "backend redis would round the score " + score + ", which is beyond 2^53"));
     }
 
     static ReportScore read(Source source) {

@@ -3,6 +3,10 @@ package io.windlass.features.leaderboard.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.RankedBy;
+import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.feature.FinalFile;
@@ -69,6 +73,26 @@ class DecimalScoresTest {
     void aScoreIsNeverRounded(long decimals, String score, String answer) {
         boards.open("decimals", decimals);
         assertTrue(report("ann", score).contains(answer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "9007199254740991, 0, DONE",
+        "9007199254740992, 0, invalid-field",
+        "-9007199254740994, 0, invalid-field",
+        "1152921504606846975, 0, DONE",
+        "9223372036854775806, 0, DONE",
+        "5, 1, invalid-field"
+    })
+    void theBackendRedisTakesOnlyScoresThatItRanksExactly(long delta, long subscore, String answer) {
+        var rules = new Leaderboard.Rules(Operator.SET, Tie.SHARED, RankedBy.ENGINE);
+        boards.group().partitions().get(0).submit(new OpenLeaderboard(0, rules, 0, "race", ""));
+        boards.group().partitions().get(0).commitAll();
+        report("ann", "1");
+
+        String got = boards.call("POST", "/scores", "user", "ann", "delta", delta, "subscore", subscore);
+
+        assertTrue(got.contains(answer), got);
     }
 
     @Test
