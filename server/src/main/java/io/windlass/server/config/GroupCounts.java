@@ -44,6 +44,9 @@ public final class GroupCounts {
     /** The third line of a new file, which the first three releases did not write. */
     private static final String NAMES = "# certificates name their nodes\n";
 
+    /** The fourth line of a new file, which the first four releases did not write. */
+    private static final String FORMAT_5 = "# begun after 0.4.0\n";
+
     /** Followed by the format in which the node has run alone, which its log does not tell. */
     private static final String ALONE = "# ran alone in format ";
 
@@ -142,6 +145,12 @@ public final class GroupCounts {
         return !text.isEmpty() && !text.contains(NAMES);
     }
 
+    /** Whether a version began this data directory that started with both a Redis and a retention of {@code live}. */
+    boolean isBeforeFormat5() throws IOException {
+        String text = text(disk);
+        return !text.isEmpty() && !text.contains(FORMAT_5);
+    }
+
     /** Permanently stores how the data came to this version. */
     public void record(UpgradePath path) throws IOException {
         append(path.line());
@@ -186,7 +195,7 @@ public final class GroupCounts {
 
     private String textOrHead() throws IOException {
         String text = text(disk);
-        return text.isEmpty() ? RETENTION + OWNER + NAMES : text;
+        return text.isEmpty() ? RETENTION + OWNER + NAMES + FORMAT_5 : text;
     }
 
     /** Whether {@code windlass restore --drill} has filled this data directory. */

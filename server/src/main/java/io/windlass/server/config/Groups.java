@@ -36,8 +36,7 @@ public record Groups(
             all.add(group(kind, settings, counts));
             writes.put(kind, writeMode(settings, kind.writes()));
         }
-        return new Groups(
-                new CopyOnWriteArrayList<>(all), LogRetention.of(settings, counts.isInherited()), systems, writes);
+        return new Groups(new CopyOnWriteArrayList<>(all), LogRetention.of(settings, counts), systems, writes);
     }
 
     private static WriteMode writeMode(Settings settings, Setting setting) {

@@ -3,6 +3,8 @@ package io.windlass.server.config;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
+import java.io.IOException;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +28,18 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
     private static final int METRICS_DAYS = 365;
     private static final int ARCHIVE_DAYS = 7;
 
-    /** Reads the settings; {@code isInherited} says that an earlier version began the data. */
-    static LogRetention of(Settings settings, boolean isInherited) {
+    static LogRetention of(Settings settings, GroupCounts data) throws IOException {
+        boolean isInherited = data.isInherited();
+        boolean hasRedis = !settings.isDefault(Setting.REDIS_SERVER);
         long live = switch (settings.text(Setting.GROUPS_LIVE_DAYS)) {
-            case AUTO -> isInherited ? 0 : LIVE_DAYS;
+            case AUTO -> isInherited || hasRedis ? 0 : LIVE_DAYS;
             default -> settings.number(Setting.GROUPS_LIVE_DAYS, 0, NUMBER_MAX);
         };
-        if (live > 0 && !settings.isDefault(Setting.GROUPS_LIVE_DAYS) && !settings.isDefault(Setting.REDIS_SERVER)) {
+        if (live > 0 && hasRedis) {
+            if (!data.isBeforeFormat5()) {
+                throw new SettingsException(
+                        "groups.live.days must be 0 or auto, because an empty redis.server is filled from all events");
+            }
             LOG.warn("groups.live.days is ignored, because an empty redis.server is filled from all events");
         }
         long archive = switch (settings.text(Setting.LOG_ARCHIVE_DAYS)) {
@@ -42,7 +49,7 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
         };
         int scrub = settings.number(Setting.LOG_SCRUB_HOURS, 0, NUMBER_MAX);
         return new LogRetention(
-                live == 0 ? NEVER : live * DAY_NANOS,
+                live == 0 || hasRedis ? NEVER : live * DAY_NANOS,
                 archive,
                 scrub == 0 ? NEVER : Duration.ofHours(scrub).toNanos());
     }

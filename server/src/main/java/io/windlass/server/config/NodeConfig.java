@@ -178,7 +178,7 @@ public record NodeConfig(
                 PartitionFiles.log(number, segmentBytes).writing(groups.writes().get(group.kind()));
         RaftSettings raft = new RaftSettings(peers.node(), peers.names(), log, SNAPSHOT_INTERVAL);
         Limits own = memory.limits(limits, group, groups)
-                .keeping(keptNanos(group.kind()))
+                .keeping(groups.retention().keptNanos(group.kind()))
                 .caring(groups.retention().care(group.kind()));
         return new PartitionSettings(group.name(), features, raft, own);
     }
@@ -200,11 +200,5 @@ public record NodeConfig(
                 partition.features(),
                 partition.raft().placed(placement),
                 partition.limits().within(shared));
-    }
-
-    /** An empty Redis is filled from the log, so it needs all scores. */
-    private long keptNanos(GroupKind kind) {
-        boolean needsAll = kind == GroupKind.LIVE && redis.isPresent();
-        return needsAll ? Limits.State.FOR_EVER : groups.retention().keptNanos(kind);
     }
 }

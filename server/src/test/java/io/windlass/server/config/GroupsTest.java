@@ -32,6 +32,7 @@ class GroupsTest {
                     # retention by default
                     # tenant 0 owns the node
                     # certificates name their nodes
+                    # begun after 0.4.0
                     money=1
                     # ran alone in format 5
                     """, Files.readString(directory.resolve("groups")));

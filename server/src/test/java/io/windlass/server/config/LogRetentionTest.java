@@ -1,14 +1,17 @@
 package io.windlass.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,30 @@ class LogRetentionTest {
         assertEquals(
                 Duration.ofDays(3).toNanos(),
                 retention(Map.of(Setting.GROUPS_LIVE_DAYS, "3")).liveNanos());
+    }
+
+    @Test
+    void aRetentionThatARedisWouldOverrideIsRefused() throws IOException {
+        String redis = "redis://127.0.0.1:6379";
+
+        assertThrows(
+                SettingsException.class,
+                () -> retention(Map.of(Setting.REDIS_SERVER, redis, Setting.GROUPS_LIVE_DAYS, "3")));
+        for (String days : List.of("0", "auto")) {
+            assertEquals(
+                    Limits.State.FOR_EVER,
+                    retention(Map.of(Setting.REDIS_SERVER, redis, Setting.GROUPS_LIVE_DAYS, days))
+                            .liveNanos());
+        }
+    }
+
+    @Test
+    void anUpgradedNodeStartsWithBothSettings() throws IOException {
+        disk.replace("groups", "# retention by default\nmoney=1\n".getBytes(StandardCharsets.UTF_8));
+        Map<Setting, String> both =
+                Map.of(Setting.REDIS_SERVER, "redis://127.0.0.1:6379", Setting.GROUPS_LIVE_DAYS, "3");
+
+        assertEquals(Limits.State.FOR_EVER, retention(both).liveNanos());
     }
 
     private LogRetention retention(Map<Setting, String> set) throws IOException {
