@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class BankIds {
     /** A bank may move the date of an entry by some days. An id that comes again later names another payment. */
-    private static final int DAYS_MAX = 14;
+    static final int DAYS_MAX = 14;
 
     /** A journal of ten lines must not read the whole history of a busy account. */
     private static final int EVENTS_MAX = 100_000;
@@ -58,6 +59,10 @@ final class BankIds {
         for (String account : accountsToRead(sorted)) {
             read(account, sorted.get(0).date().minusDays(DAYS_MAX), !rows.isEmpty());
         }
+        // A reversed duplicate must not hide the transfer that stands.
+        earlier.replaceAll((content, equal) -> equal.stream()
+                .sorted(Comparator.comparing(reversed::contains))
+                .collect(Collectors.toCollection(() -> new ArrayDeque<>(1))));
         Set<ImportedTransfer> present = Collections.newSetFromMap(new IdentityHashMap<>());
         for (ImportedTransfer row : rows) {
             // Released versions did not keep a separate id.
@@ -69,7 +74,10 @@ final class BankIds {
         if (options.sameId.equals(Optional.of(BankOptions.SameId.NEW))) {
             return present;
         }
-        var unmatched = earlier.values().stream().flatMap(Deque::stream).collect(Collectors.groupingBy(this::key));
+        var unmatched = earlier.values().stream()
+                .flatMap(Deque::stream)
+                .sorted(Comparator.comparing(reversed::contains))
+                .collect(Collectors.groupingBy(this::key));
         var inFile = rows.stream().collect(Collectors.groupingBy(this::key));
         for (ImportedTransfer row : rows) {
             List<ImportedTransfer> namesakes = inFile.get(key(row));
@@ -81,7 +89,9 @@ final class BankIds {
             }
         }
         rows.stream().filter(row -> !present.contains(row)).forEach(unknown::add);
-        present.addAll(edited(unknown, present));
+        if (!unknown.isEmpty()) {
+            present.addAll(edited(sorted, unknown, present));
+        }
         return present;
     }
 
@@ -95,7 +105,8 @@ final class BankIds {
     }
 
     /** Returns the rows that are left. If only some equal rows were booked, their transaction ids tell which. */
-    private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present) {
+    private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present)
+            throws UnclearFileException {
         List<ImportedTransfer> left = new ArrayList<>();
         for (ImportedTransfer row : rows) {
             if (row.bankId().isEmpty() && !take(row, "")) {
@@ -109,29 +120,36 @@ final class BankIds {
         return left;
     }
 
-    /** A row, and the booked transfer that it resembles. */
-    private record Resemblance(ImportedTransfer row, ImportedTransfer old) {}
-
     /** The rows that resemble a booked transfer which the file lacks, if the file overlaps an earlier import. */
-    private List<ImportedTransfer> edited(List<ImportedTransfer> rows, Set<ImportedTransfer> present)
+    private List<ImportedTransfer> edited(
+            List<ImportedTransfer> file, List<ImportedTransfer> rows, Set<ImportedTransfer> present)
             throws UnclearFileException {
         List<ImportedTransfer> lacking = lacking(dates(rows), dates(present));
         SimilarTransfers similar = new SimilarTransfers(options.account);
         lacking.forEach(similar::add);
         List<Resemblance> found = new ArrayList<>();
+        List<ImportedTransfer> left = new ArrayList<>();
         // The last of equal rows are skipped, so that a later import gives the others the same transaction ids.
         for (int i = rows.size() - 1; i >= 0; i--) {
             ImportedTransfer row = rows.get(i);
-            similar.take(row).ifPresent(old -> found.add(new Resemblance(row, old)));
+            similar.take(row).ifPresentOrElse(old -> found.add(new Resemblance(row, old)), () -> left.add(row));
         }
-        boolean overlaps = !present.isEmpty() || isOtherExport(found, lacking.size());
+
+        MovedRows search = new MovedRows(
+                options.account,
+                file,
+                present,
+                unmatched().filter(old -> !similar.isTaken(old)).toList());
+        List<Resemblance> moved = search.among(left);
+        boolean overlaps = !present.isEmpty() || isOtherExport(found, lacking.size()) || search.areMost(moved);
+        found.addAll(moved);
         for (Resemblance one : found) {
-            String trouble = "it resembles \"" + one.old.summary() + "\" of an earlier import";
+            String trouble = "it resembles \"" + one.old().summary() + "\" of an earlier import";
             if (overlaps) {
-                options.requireSameId(one.row, trouble);
-                err.println(Book.skip(one.row.line(), trouble));
+                options.requireSameId(one.row(), trouble);
+                err.println(Book.skip(one.row().line(), trouble));
             } else {
-                err.println("line " + one.row.line() + " counts as new, although " + trouble);
+                err.println("line " + one.row().line() + " counts as new, although " + trouble);
             }
         }
         return overlaps ? found.stream().map(Resemblance::row).toList() : List.of();
@@ -142,10 +160,7 @@ final class BankIds {
      * file books between those two accounts.
      */
     private List<ImportedTransfer> lacking(Set<LocalDate> newDates, Set<LocalDate> knownDates) {
-        List<ImportedTransfer> lacking = earlier.values().stream()
-                .flatMap(Deque::stream)
-                .filter(old -> !reversed.contains(old))
-                .toList();
+        List<ImportedTransfer> lacking = unmatched().toList();
         Set<List<String>> ofOtherFiles = lacking.stream()
                 .filter(old -> knownDates.contains(old.date()) && !newDates.contains(old.date()))
                 .map(BankIds::accounts)
@@ -155,13 +170,17 @@ final class BankIds {
                 .toList();
     }
 
+    private Stream<ImportedTransfer> unmatched() {
+        return earlier.values().stream().flatMap(Deque::stream).filter(old -> !reversed.contains(old));
+    }
+
     /** Whether a bank's file repeats booked days in other words. Consecutive exports share one day at most. */
     private boolean isOtherExport(List<Resemblance> found, int booked) {
         List<ImportedTransfer> rows =
                 found.stream().map(Resemblance::row).filter(this::isOfBank).toList();
         boolean isOtherFormat = found.stream()
-                .allMatch(one -> SimilarTransfers.id(one.row).isEmpty()
-                        != SimilarTransfers.id(one.old).isEmpty());
+                .allMatch(one -> SimilarTransfers.id(one.row()).isEmpty()
+                        != SimilarTransfers.id(one.old()).isEmpty());
         return 2 * rows.size() > booked && (isOtherFormat || dates(rows).size() > 1);
     }
 
@@ -173,17 +192,21 @@ final class BankIds {
         return rows.stream().map(ImportedTransfer::date).collect(Collectors.toSet());
     }
 
-    private boolean take(ImportedTransfer row, String separateId) {
+    private boolean take(ImportedTransfer row, String separateId) throws UnclearFileException {
         Optional<ImportedTransfer> old =
                 Optional.ofNullable(earlier.get(content(row) + separateId)).map(Deque::poll);
         if (old.filter(reversed::contains).isPresent()) {
-            warnOfReversal(row, "to restore it, reverse that reversal");
+            skipReversed(row, "to restore it, reverse that reversal");
         }
         return old.isPresent();
     }
 
-    private void warnOfReversal(ImportedTransfer row, String remedy) {
-        err.println("line " + row.line() + ": \"" + row.summary() + "\" counts as known, but was reversed; " + remedy);
+    private void skipReversed(ImportedTransfer row, String remedy) throws UnclearFileException {
+        String trouble = "\"" + row.summary() + "\" was reversed; " + remedy;
+        if (options.sameId.isEmpty()) {
+            throw new UnclearFileException(row.line(), trouble + "; to skip such rows, use --same-id known");
+        }
+        err.println(Book.skip(row.line(), trouble));
     }
 
     private boolean isReworded(ImportedTransfer row, List<ImportedTransfer> booked, boolean isUnique)
@@ -197,7 +220,7 @@ final class BankIds {
                             row, "the id " + row.bankId() + " was booked with " + old.amount() + " on " + old.date());
                 }
                 if (reversed.contains(old)) {
-                    warnOfReversal(row, "to book it, use --same-id new");
+                    skipReversed(row, "to book it, use --same-id new");
                 }
                 return true;
             }
@@ -239,7 +262,7 @@ final class BankIds {
                 one.currency());
     }
 
-    private static List<String> accounts(ImportedTransfer one) {
+    static List<String> accounts(ImportedTransfer one) {
         return List.of(name(one.from(), one), name(one.to(), one));
     }
 

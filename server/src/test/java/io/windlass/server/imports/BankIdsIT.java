@@ -85,6 +85,42 @@ class BankIdsIT {
     }
 
     @Test
+    void aRowWithoutAnIdWhoseDateHasChangedNeedsAnOption() throws IOException {
+        String rows = HEADING + "2026-01-02,Bus,-1,,\n2026-01-05,Inn,-20,,\n2026-01-08,Baker,-300,,\n";
+        run("q", rows).done();
+        String later = rows.replace("01-05", "01-06") + "2026-01-09,Inn,-20,,";
+
+        run("q", later).refused(1, "2026-01-05");
+        run("q", later.replace("Inn", "The Inn")).refused(1, "2026-01-05");
+        run("q", rows.replace("01-02", "01-03")).refused(1, "2026-01-02");
+        run("q", rows.replace("01-08", "01-07")).refused(1, "2026-01-08");
+        run("q", later.replace("01-02", "01-03").replace("01-08", "01-09")).refused(1, "resembles");
+        run("q", later, "--same-id=known").done();
+        run("q", later, "--same-id=known").done();
+        assertPosted("q", "-341.00");
+    }
+
+    @Test
+    void aDailyPurchaseCountsInExportsThatOverlapOrFollowEachOther() throws IOException {
+        for (String days : List.of("12", "234", "5", "89", "67", "123456789")) {
+            run("r", HEADING + days.replaceAll("[1-9]", "2026-01-0$0,Inn,-3,,\n"))
+                    .done();
+        }
+        run("r", HEADING + "2026-01-09,Bus,-1,,\n2026-01-10,Inn,-3,,").done();
+
+        assertPosted("r", "-31.00");
+    }
+
+    @Test
+    void aReversedDuplicateLeavesItsRowKnown() throws IOException {
+        String row = "2026-01-04,Inn,-5,,\n";
+        run("s", HEADING + row + row).done();
+        reverse("s", 0);
+
+        assertEquals("", run("s", HEADING + row).done().errors());
+    }
+
+    @Test
     void aCorrectedEntryOfAJournalIsNotBookedAgain() throws IOException {
         String entry = "2026-01-02 Rnet of May\n    flat  500.00 EUR\n    giro\n";
         String start = "2026-01-01 Tea\n    food  2.00 EUR\n    cash\n";
@@ -133,14 +169,16 @@ class BankIdsIT {
     }
 
     @Test
-    void aKnownRowWhoseTransferWasReversedIsPrintedWithItsRemedy() throws IOException {
+    void aKnownRowWhoseTransferWasReversedNeedsAnOption() throws IOException {
         String row = HEADING + "2026-01-04,Inn,-5,,T1000";
         String corrected = row.replace("Inn", "Baker");
         run("l", row).done();
         reverse("l", 0);
 
-        assertTrue(run("l", row).done().errors().contains("reverse that reversal"));
-        assertTrue(run("l", corrected).done().errors().contains("--same-id new"));
+        run("l", row).refused(1, "reverse that reversal");
+        run("l", corrected).refused(1, "--same-id new");
+        assertTrue(run("l", row, "--same-id=known").done().errors().contains("was reversed"));
+        assertPosted("l", "0.00");
         reverse("l", 1);
         assertEquals("", run("l", row).done().errors());
         assertPosted("l", "-5.00");
