@@ -297,6 +297,7 @@ public final class PaymentFeature
         committed.payoutsByTime.dueInTurns(deadlines, DUE_MAX).stream()
                 .filter(one -> one.isReady(committed)
                         && !one.lacksEntries(committed)
+                        && !awaitsWallet(committed, one, deadlines)
                         && !awaitsSandbox(committed, one, deadlines.nowNanos()))
                 .filter(one -> !committed.transfers.contains(one.id())
                         || sending.merge(one.id().tenant(), 1, Integer::sum) <= SENDING_MAX)
@@ -363,5 +364,14 @@ public final class PaymentFeature
     @Override
     public Optional<Holder> holder(Payments committed, Object row) {
         return committed.ledger.postingOf(row).map(posting -> Holder.of(posting.tenant()));
+    }
+
+    /** The transfer that ends a shortfall changes no row of payments, so only a deadline brings the next look. */
+    private static boolean awaitsWallet(Payments committed, Payout payout, Deadlines deadlines) {
+        boolean isShort = payout.shortfall(committed).isPresent();
+        if (isShort) {
+            deadlines.again();
+        }
+        return isShort;
     }
 }

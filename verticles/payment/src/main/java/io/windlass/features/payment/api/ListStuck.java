@@ -50,7 +50,7 @@ public record ListStuck(
     /** A refund that the provider has accepted takes up to five business days. */
     private static final long PENDING_REFUND_NANOS = 7 * 86_400_000_000_000L;
 
-    private static final long OVERDUE_NANOS = 3_600_000_000_000L;
+    static final long OVERDUE_NANOS = 3_600_000_000_000L;
 
     /** The stuck items by kind. */
     public record Stuck(
@@ -343,7 +343,7 @@ public record ListStuck(
         return committed.books.standing(payment).surplus() > 0;
     }
 
-    static boolean isStuck(Payments committed, Payout payout, Deadlines deadlines) {
+    private static boolean isStuck(Payments committed, Payout payout, Deadlines deadlines) {
         return payout.isStuck(committed)
                 || deadlines.delayedBy(OVERDUE_NANOS).isDue(payout.requestedAtNanos(committed));
     }

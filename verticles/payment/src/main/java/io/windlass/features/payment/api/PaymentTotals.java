@@ -26,10 +26,7 @@ public final class PaymentTotals {
                         .filter(one -> ListStuck.isStuck(committed, one, deadlines))
                         .count(),
                 "payouts",
-                rows.payouts
-                        .all()
-                        .filter(one -> ListStuck.isStuck(committed, one, deadlines))
-                        .count(),
+                rows.overduePayouts.at(deadlines.delayedBy(ListStuck.OVERDUE_NANOS)),
                 "transfers",
                 rows.postings.count(),
                 "debts",

@@ -117,6 +117,23 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
                         .isPresent();
     }
 
+    /** The reason to hold a payout that the books cover, but that has overdrawn the seller's account in the wallet. */
+    public Optional<String> shortfall(Payments state) {
+        PayoutStanding standing = state.books.standing(id);
+        if (!isWaiting() || standing.isManual() || state.postings.contains(posting())) {
+            return Optional.empty();
+        }
+        String account = Ledger.PREFIX + standing.accounts().name(Ledger.PAYABLE + sellerId);
+        long posted = state.ledger.receivers.posted(id.tenant(), account);
+        return posted >= 0
+                        || state.books.free(
+                                        state.seller(this), standing.accounts().psp())
+                                < 0
+                ? Optional.empty()
+                : Optional.of("held while " + account + " lacks "
+                        + state.seller(this).money().format(-posted) + ": see /v1/audit/payments");
+    }
+
     /** Whether it is open, and no request for its transfer can be under way. */
     public boolean isWaiting() {
         return dueNanos != Retry.NEVER;
@@ -169,7 +186,9 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
                 status,
                 state.entries.holds(this)
                         ? Optional.of("held by an open entry: see /v1/psp/entries?status=OPEN")
-                        : open.flatMap(StripeRequest::lastResult).or(() -> OptionalText.of(reason)),
+                        : shortfall(state)
+                                .or(() -> open.flatMap(StripeRequest::lastResult))
+                                .or(() -> OptionalText.of(reason)),
                 open.flatMap(StripeRequest::retryAt),
                 standing.isManual(),
                 standing.accounts().psp().shown());

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.kernel.record.OverdueCount;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.PartialIndex;
 import java.util.List;
@@ -14,6 +15,7 @@ public final class StuckRows {
     public final PartialIndex<StripeSession.Refunding> refunding;
     public final PartialIndex<RefundStanding> unreturned;
     public final PartialIndex<Payout> payouts;
+    public final OverdueCount<Payout> overduePayouts;
     public final PartialIndex<PendingTransfer> postings;
     public final PartialIndex<PaymentStanding> debts;
     public final PartialIndex<Seller> schedules;
@@ -47,6 +49,8 @@ public final class StuckRows {
                 one -> one.status() == Payout.Status.PROCESSING,
                 one -> one.id().tenant(),
                 one -> one.id().payoutId());
+        this.overduePayouts = new OverdueCount<>(
+                state.payouts, one -> one.status() == Payout.Status.PROCESSING, one -> one.requestedAtNanos(state));
         this.payoutsBySeller = new PartialIndex<>(
                 state.payouts,
                 one -> one.status() == Payout.Status.PROCESSING,

@@ -20,4 +20,15 @@ public final class Arrival {
                                 ? Transfer.refusalToTake(view, 0, currency)
                                 : Optional.of(WalletRejection.DESTINATION_NOT_FOUND));
     }
+
+    /** The posted balance of an account; 0 if the partition lacks it. */
+    public static long posted(TableSource source, Id128 name) {
+        AccountView view = AccountView.unset();
+        return source.foreignRows(Wallets.NAMES)
+                .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, Wallets.NOBODY))
+                .filter(handle ->
+                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row()))
+                .map(handle -> view.posted())
+                .orElse(0L);
+    }
 }

@@ -13,4 +13,9 @@ public record Receivers(TableSource source) {
         return Arrival.refusal(source, Wallets.name(tenant, accountId), currency)
                 .map(Rejection.class::cast);
     }
+
+    /** The posted minor units of an account. */
+    public long posted(int tenant, String accountId) {
+        return Arrival.posted(source, Wallets.name(tenant, accountId));
+    }
 }
