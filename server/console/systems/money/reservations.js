@@ -69,11 +69,12 @@ const payByCard = ({ reservation_id, hotel_id: hotel, total, balance = total, cu
 
 /** The second step of a change: the node refuses any other price. @param {Json} stay @param {Json} wanted
  * @param {Json} quote @returns {import('../../core/forms.js').Action} */
-function confirmChange(stay, wanted, { total, difference }) {
+function confirmChange(stay, wanted, { total, difference, not_refunded }) {
   const { currency } = stay;
   const moves = stay.status !== 'DRAFT' && !isZero(difference);
   const isDue = moves && !difference.startsWith('-');
-  const balance = `The guest ${isDue ? 'pays' : 'gets back'} ${money(difference.replace('-', ''), currency)}.`;
+  const less = not_refunded ? `, less ${money(not_refunded, currency)} that is unpaid or refunded already` : '';
+  const balance = `The guest ${isDue ? 'pays' : 'gets back'} ${money(difference.replace('-', ''), currency)}${less}.`;
   return {
     label: 'Confirm change', grant: `hotel:write:${stay.hotel_id}`,
     about: `The new total is ${money(total, currency)}. ${moves ? balance : 'No money moves.'}`,

@@ -46,6 +46,7 @@ public interface Fact {
     int ORDERED = 0x01F0;
 
     int ACCOUNT = 0x01F1;
+    int REFUND_COUNTED = 0x01F2;
 
     /** The upper byte of the events of hotels. */
     int HOTEL = 0x06;
@@ -372,6 +373,7 @@ public interface Fact {
                 || type == FORMAT_RAISED
                 || type == SPLIT_MARKED
                 || type == ORDERED
+                || type == REFUND_COUNTED
                 || type == ACCOUNT;
     }
 }

@@ -16,7 +16,6 @@ import io.windlass.kernel.feature.contract.Conformance;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +95,7 @@ final class StayClient {
     private <S> Answer serve(StayPartition.Hosted<S> host, Endpoint<?> endpoint, Request request) {
         Verb<S> verb = (Verb<S>) endpoint.verb();
         Function<Verb.Inquiry<S>, Answer> ask =
-                one -> ((Finding.Found<S>) host.read(rows -> one.question().ask(rows, node.moment(0)))).answer();
+                one -> host.answer(host.read(rows -> one.question().ask(rows, node.moment(0))));
         Function<Verb.Intent<S>, Answer> submit = intent -> {
             Answer answer = host.submit(node.format == 3 ? Format3Rule.of(intent.command()) : intent.command());
             node.carry();

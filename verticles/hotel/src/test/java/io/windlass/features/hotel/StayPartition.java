@@ -17,6 +17,7 @@ import io.windlass.kernel.feature.contract.Aged;
 import io.windlass.kernel.feature.contract.Coverage;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
@@ -101,6 +102,17 @@ final class StayPartition {
             return read(rows -> ((IdempotentCommand<S>) command)
                     .mismatch(rows, first, then)
                     .orElseGet(() -> first.answer(rows, then)));
+        }
+
+        /** Reads the events that a question needs. */
+        @SuppressWarnings("unchecked")
+        Answer answer(Finding<S> finding) {
+            if (finding instanceof Finding.Logged<S> logged) {
+                Event<S> event = (Event<S>) log.get((int) logged.sequence() - 1);
+                return answer(read(
+                        rows -> logged.reader().read(rows, event, new Moment(partition, logged.sequence(), nowNanos))));
+            }
+            return ((Finding.Found<S>) finding).answer();
         }
 
         <T> T read(Function<S, T> reader) {

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.ledger.Prefixes;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.OrderRefund;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
@@ -45,7 +46,7 @@ record StaleRoutes(Prefixes prefixes, int here) {
         }
         // A partition has routed an order.
         return command instanceof Spending local
-                && !(command instanceof OrderTransfer)
+                && !(command instanceof OrderTransfer || command instanceof OrderRefund)
                 && local.spent().stream().anyMatch(leg -> has(leg, here, here));
     }
 

@@ -43,6 +43,7 @@ import io.windlass.features.wallet.legacy.EndTransfer;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.money.Registry;
 import io.windlass.features.wallet.orders.OrderAccount;
+import io.windlass.features.wallet.orders.OrderRefund;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.packed.NameAccounts;
 import io.windlass.features.wallet.packed.WalletPacked;
@@ -128,6 +129,7 @@ public final class WalletFeature
                             CreditTransfer.class,
                             EndTransfer.class,
                             OrderTransfer.class,
+                            OrderRefund.class,
                             OrderAccount.class,
                             NotedTransfer.class,
                             GroupTransfer.class,
@@ -160,6 +162,7 @@ public final class WalletFeature
                     MessageTypes.<Event<Wallets>>of(
                             ArchivalEvent.class,
                             ChooseStripes.StripesChosen.class,
+                            OrderRefund.RefundCounted.class,
                             DeferredTry.TryDeferred.class,
                             TryAbandoned.class,
                             PrefixEvent.class,

@@ -58,6 +58,20 @@ class OrderedTransfersTest {
         has(reverse(id, in(1)), "SUCCEEDED");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "hotel:h1, hotel:commission:USD, h1:3czk8la6eqpee-f1",
+        "payments:provider:USD, payments:pending:s1, payments:472-0-0"
+    })
+    void aPartOfATransferBetweenTheirOwnAccountsNeedsForce(String from, String to, String id) {
+        wallet.open(from, "system", "affinity", true);
+        wallet.open(to, "system", "affinity", true);
+        wallet.transfer(id, from, to, "3.00");
+
+        has(reverse(id, from, "amount", "1.00"), "invalid-field force");
+        has(reverse(id, from, "amount", "1.00", "force", true), "SUCCEEDED");
+    }
+
     private String reverse(String id, String payer, Object... more) {
         return wallet.call(
                 "POST /v1/transfers/{transfer_id}/reverse",

@@ -44,6 +44,7 @@ import io.windlass.features.wallet.legacy.TransferEnded;
 import io.windlass.features.wallet.legacy.TransferReserved;
 import io.windlass.features.wallet.orders.AccountOrdered;
 import io.windlass.features.wallet.orders.OrderAccount;
+import io.windlass.features.wallet.orders.OrderRefund;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.orders.TransferOrdered;
 import io.windlass.features.wallet.packed.MalformedCodes;
@@ -267,6 +268,15 @@ class WalletLayoutTest {
         return Map.of(
                 "TransferOrdered",
                 new TransferOrdered(order, true, 0x32, 0x33),
+                "RefundCounted",
+                new OrderRefund.RefundCounted(
+                        new OrderRefund(
+                                order,
+                                new Reversal.Id(
+                                        transfer.to().name(), transfer.id().value()),
+                                0x34),
+                        0x35,
+                        0x36),
                 "AccountOrdered",
                 new AccountOrdered(new OrderAccount(arrival, opening)));
     }

@@ -56,6 +56,12 @@ final class ChangeQuotes {
             @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
             String difference,
 
+            @Property(
+                    value = "The part of a fall that the guest has not paid, or has got back already.",
+                    example = "20.00",
+                    omitted = true)
+            Optional<String> notRefunded,
+
             @Property("The price of each night.") List<HotelDocuments.NightRate> nights,
             Tax.Lines lines,
 
@@ -92,6 +98,7 @@ final class ChangeQuotes {
                 asked.id,
                 money.format(total),
                 money.format(total - bill.total()),
+                Optional.of(bill.notRefunded(total)).filter(units -> units > 0).map(money::format),
                 HotelDocuments.rates(next.target().nights(), money),
                 Tax.lines(bill.taxes(), next.charges().price(), taxAmounts, money),
                 money.format(next.charges().fees())));

@@ -21,6 +21,7 @@ import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.PaymentOutcome.Standing;
 import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Moment;
 import java.time.LocalDate;
@@ -177,16 +178,8 @@ public final class BillEditor {
         repeatRefunds(Optional.empty());
     }
 
-    /** Repeats refused refunds. {@code account} gets those of the wallet, or those of cards if there are no others. */
     void repeatRefunds(Optional<TransferOrder.Party> account) {
-        for (Tender one : payments.tenders(each -> each.owed() > 0)) {
-            boolean isByCard = one.payment().isByCard();
-            payments.put(one.granting(
-                    0,
-                    account.filter(any -> before.has(each -> each.number() == one.number() && each.isStuck()))
-                            .filter(any -> !isByCard || !before.has(Tender::isRetried))
-                            .orElse(isByCard ? one.payment().party() : one.payee())));
-        }
+        payments.repeatRefunds(before, account);
     }
 
     /** Does the scheduled work. */
@@ -213,7 +206,8 @@ public final class BillEditor {
     }
 
     /** Takes the wallet's answer to a payment, or to its refund. */
-    void settle(Tender tender, int refusal) {
+    void settle(Tender tender, TransferOutcome outcome) {
+        int refusal = outcome.refusal();
         if (tender.isOpen()) {
             advance(
                     tender,
@@ -221,6 +215,11 @@ public final class BillEditor {
                             refusal == 0
                                     ? tender.payment().with(State.SUCCEEDED)
                                     : tender.payment().refused(refusal)));
+            return;
+        }
+        if (outcome.reversed() != 0) {
+            goodwill += payments.reversed(tender, outcome.reversed()).granted() - tender.granted();
+            annulment = annulment.map(one -> one.plusOtherRefunds(outcome.reversed()));
             return;
         }
         int attempt = payments.refunded(tender, refusal == 0);
@@ -247,8 +246,7 @@ public final class BillEditor {
         } else {
             goodwill += elsewhere;
         }
-        annulment = annulment.map(one ->
-                new Bill.Annulment(one.by(), one.reason(), one.credit(), one.otherRefunds() + elsewhere - revoked));
+        annulment = annulment.map(one -> one.plusOtherRefunds(elsewhere - revoked));
         advance(tender, after);
         if (!outcome.refundId().isEmpty()) {
             State refund = switch (outcome.news()) {

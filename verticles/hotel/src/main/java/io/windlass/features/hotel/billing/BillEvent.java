@@ -90,7 +90,8 @@ public sealed interface BillEvent extends RecordEvent<Hotels>, ComputedEvent<Hot
 
     /** A stay changed, and had nothing to pay. */
     @Message(value = 0x06C9, format = 5)
-    record StayChanged(ChangeStay cause, Amendment next, long total, long difference) implements Ordering {
+    record StayChanged(ChangeStay cause, Amendment next, long total, long difference, long notRefunded)
+            implements Ordering {
 
         @Override
         public void compute(Hotels state, Moment moment) {
@@ -100,7 +101,7 @@ public sealed interface BillEvent extends RecordEvent<Hotels>, ComputedEvent<Hot
 
         @Override
         public Answer answer(Hotels state, Moment moment) {
-            return HotelDocuments.ChangedStay.free(state, cause.reservation(), total, difference);
+            return HotelDocuments.ChangedStay.free(state, cause.reservation(), total, difference, notRefunded);
         }
     }
 

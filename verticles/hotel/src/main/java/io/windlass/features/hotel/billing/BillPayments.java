@@ -9,6 +9,7 @@ import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.StayRules;
 import io.windlass.features.hotel.state.Tender;
 import io.windlass.features.hotel.state.Whereabouts;
 import io.windlass.features.payment.orders.PaymentOrder;
@@ -34,6 +35,7 @@ final class BillPayments {
 
     private final Channels channels;
     private final Whereabouts whereabouts;
+    private final StayRules rules;
     private final Moment moment;
     private final Reservation.Id id;
     private final Hotel hotel;
@@ -45,6 +47,7 @@ final class BillPayments {
     BillPayments(Hotels state, Bill bill, Moment moment) {
         this.channels = state.channels();
         this.whereabouts = state.whereabouts;
+        this.rules = state.rules();
         this.moment = moment;
         this.id = bill.id();
         this.hotel = state.hotel(id);
@@ -187,6 +190,18 @@ final class BillPayments {
         }
     }
 
+    /** Repeats refused refunds. {@code account} gets those of the wallet, or those of cards if there are no others. */
+    void repeatRefunds(Bill before, Optional<TransferOrder.Party> account) {
+        for (Tender one : tenders(each -> each.owed() > 0)) {
+            boolean isByCard = one.payment().isByCard();
+            put(one.granting(
+                    0,
+                    account.filter(any -> before.has(each -> each.number() == one.number() && each.isStuck()))
+                            .filter(any -> !isByCard || !before.has(Tender::isRetried))
+                            .orElse(isByCard ? one.payment().party() : one.payee())));
+        }
+    }
+
     /** Orders the refunds that are due, one at a time for each payment, and none during its dispute. */
     void refund(Movement.Kind kind, Stay stay) {
         for (Tender one : tenders(
@@ -204,7 +219,7 @@ final class BillPayments {
                                 .sum();
                 Movement refund = note(
                         one, kind, new Movement.Progress(State.ORDERED, attempts, id.movement(next), one.owed(), 0));
-                transfer(refund, hotel.account(), one.payee(), "refund: " + dates(stay));
+                orderRefund(one, refund, "refund: " + dates(stay));
             }
             put(one.asked(true));
             next++;
@@ -232,16 +247,41 @@ final class BillPayments {
 
     /** Takes the wallet's answer to the refund of a payment, and returns the number of the attempt. */
     int refunded(Tender of, boolean isMade) {
-        Movement refund = refunds.stream()
-                .filter(one -> one.payment() == of.number() && one.state() == State.ORDERED)
-                .findFirst()
-                .orElseThrow();
+        Movement refund = orderedRefund(of);
         note(
                 of,
                 refund.kind(),
                 refund.with(isMade ? State.SUCCEEDED : State.OPEN).progress());
         put(of.told(of.standing().plusReturned(isMade ? refund.amount() : 0), true));
         return refund.progress().attempts();
+    }
+
+    /** Drops the refund that the wallet has not made, and counts the reversals of its payment. The rest is due. */
+    Tender reversed(Tender of, long amount) {
+        refunds.remove(orderedRefund(of));
+        Tender told = of.told(of.standing().plusReturned(amount), true);
+        Tender after = told.owed() > 0 ? told.granting(0, told.payee()) : told;
+        put(after);
+        return after;
+    }
+
+    private Movement orderedRefund(Tender of) {
+        return refunds.stream()
+                .filter(one -> one.payment() == of.number() && one.state() == State.ORDERED)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void orderRefund(Tender of, Movement refund, String description) {
+        if (!rules.countsReversals()) {
+            transfer(refund, hotel.account(), of.payee(), description);
+            return;
+        }
+        TransferOrder.Refunded payment = new TransferOrder.Refunded(
+                of.payment().party().accountId(),
+                of.payment().progress().reference(),
+                of.standing().returned());
+        order(refund, hotel.account(), of.payee()).refund(channels, moment, description, labels(), payment);
     }
 
     private void settle(Tender one, long granted) {
@@ -251,16 +291,23 @@ final class BillPayments {
     }
 
     private void transfer(Movement movement, TransferOrder.Party from, TransferOrder.Party to, String description) {
-        new TransferOrder(
-                        PaymentUpdate.OF_WALLET,
-                        OrderSubjects.subject(id, movement.payment()),
-                        movement.progress().reference(),
-                        id.tenant(),
-                        whereabouts.present(id.tenant(), from),
-                        whereabouts.present(id.tenant(), to),
-                        movement.amount(),
-                        hotel.money().currency())
-                .send(channels, moment, description, Labels.of("reservation_id", id.reservationId()));
+        order(movement, from, to).send(channels, moment, description, labels());
+    }
+
+    private Labels labels() {
+        return Labels.of("reservation_id", id.reservationId());
+    }
+
+    private TransferOrder order(Movement movement, TransferOrder.Party from, TransferOrder.Party to) {
+        return new TransferOrder(
+                PaymentUpdate.OF_WALLET,
+                OrderSubjects.subject(id, movement.payment()),
+                movement.progress().reference(),
+                id.tenant(),
+                whereabouts.present(id.tenant(), from),
+                whereabouts.present(id.tenant(), to),
+                movement.amount(),
+                hotel.money().currency());
     }
 
     private static String dates(Stay stay) {

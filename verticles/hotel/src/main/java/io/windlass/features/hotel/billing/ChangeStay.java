@@ -86,7 +86,7 @@ public record ChangeStay(ChangeReservation change, Optional<OwnPrice> byHotel)
                 .orElseGet(() -> Outcome.logged(
                         payment.isPresent()
                                 ? new BillEvent.ChangeBilled(this, next, payment.get())
-                                : new BillEvent.StayChanged(this, next, total, difference)));
+                                : new BillEvent.StayChanged(this, next, total, difference, bill.notRefunded(total))));
     }
 
     /** A hash of the request, never 0. A retry draws another ticket. */

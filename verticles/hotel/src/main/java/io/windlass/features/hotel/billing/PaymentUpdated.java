@@ -63,7 +63,7 @@ public sealed interface PaymentUpdated extends RecordEvent<Hotels>, ComputedEven
                     moment,
                     editor -> cause.tender(state)
                             .ifPresentOrElse(
-                                    tender -> editor.settle(tender, refusal),
+                                    tender -> editor.settle(tender, cause.outcome()),
                                     () -> editor.settleCommission(refusal == 0)));
         }
 

@@ -34,7 +34,7 @@ sealed interface AmendmentEvent extends OlderEvent, ComputedEvent<Hotels> {
             implements AmendmentEvent, DeferringEvent<Hotels> {
         @Override
         public BillEvent.StayChanged today() {
-            return new BillEvent.StayChanged(cause.today(), next, total, difference);
+            return new BillEvent.StayChanged(cause.today(), next, total, difference, 0);
         }
 
         @Override

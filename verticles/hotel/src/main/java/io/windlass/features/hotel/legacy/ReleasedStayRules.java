@@ -71,6 +71,11 @@ final class ReleasedStayRules extends StayRules {
         return hotel.today(nowNanos);
     }
 
+    @Override
+    public boolean countsReversals() {
+        return false;
+    }
+
     /** Format 4 has no tax amounts, and marks only refunds as stuck. */
     @Override
     public Bill stored(Bill bill) {

@@ -189,7 +189,8 @@ public final class ReleasedStays implements OlderStays {
                     new ChangeStay(old.cause(), Optional.empty()),
                     new Amendment(old.target(), unknown),
                     old.total(),
-                    old.difference());
+                    old.difference(),
+                    0);
         }
         if (event instanceof StayEvent.ChangePaying old) {
             return new BillEvent.ChangeBilled(

@@ -142,7 +142,7 @@ public sealed interface StayEvent extends OlderEvent {
 
         @Override
         public Answer answer(Hotels state, Moment moment) {
-            return HotelDocuments.ChangedStay.free(state, cause.reservation(), total, difference);
+            return HotelDocuments.ChangedStay.free(state, cause.reservation(), total, difference, 0);
         }
     }
 

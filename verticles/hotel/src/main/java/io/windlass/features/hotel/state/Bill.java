@@ -68,7 +68,11 @@ public record Bill(
      * @param credit the part of the total that is forgiven
      * @param otherRefunds the refunds that it has not caused
      */
-    public record Annulment(String by, String reason, long credit, long otherRefunds) {}
+    public record Annulment(String by, String reason, long credit, long otherRefunds) {
+        public Annulment plusOtherRefunds(long amount) {
+            return new Annulment(by, reason, credit, otherRefunds + amount);
+        }
+    }
 
     public static Bill ofDraft(Reservation draft, List<Tax> taxes, StayRules rules) {
         Charges charges = Charges.of(Folio.Target.of(draft), draft.cancellation(), true);
@@ -130,6 +134,11 @@ public record Bill(
     public long refunded(long more) {
 
         return sum(Tender::refunded) + Math.max(0, more + debits() - unpaid());
+    }
+
+    /** The part of a fall to the total {@code next} that the guest has not paid, or has got back already. */
+    public long notRefunded(long next) {
+        return isConfirmed ? Math.max(0, Math.min(total() - next, unpaid() - debits())) : 0;
     }
 
     private long debits() {

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.state;
 
+import io.windlass.features.wallet.orders.OwnedNames;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +17,7 @@ public record Commission(List<Rate> rates, long paid, long ordered, int transfer
     public static final Commission NONE = new Commission(List.of(), 0, 0, 0, false);
 
     /** The account before its currency. It shares the prefix, and so the partition, of the hotels' accounts. */
-    public static final String ACCOUNT = "hotel:commission:";
+    public static final String ACCOUNT = OwnedNames.COMMISSION;
 
     /** The fee of the hotel's seller from a payment on, in hundredths of a percent. */
     public record Rate(int firstPayment, int hundredths) {}

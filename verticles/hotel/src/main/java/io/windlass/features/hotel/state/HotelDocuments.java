@@ -110,6 +110,12 @@ public final class HotelDocuments {
             @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
             String difference,
 
+            @Property(
+                    value = "The part of a fall that the guest has not paid, or has got back already.",
+                    example = "20.00",
+                    omitted = true)
+            Optional<String> notRefunded,
+
             @Property(value = "The payment at the provider.", example = "h1:1k9x-c1", omitted = true)
             Optional<String> paymentId,
 
@@ -120,10 +126,16 @@ public final class HotelDocuments {
             Optional<String> checkoutUrl)
             implements RecordDocument {
         /** The answer for a change that needs no payment. */
-        public static Answer free(Hotels state, Reservation.Id id, long total, long difference) {
+        public static Answer free(Hotels state, Reservation.Id id, long total, long difference, long notRefunded) {
             Denomination money = state.money(id);
             return Answer.done(new ChangedStay(
-                    id, "CHANGED", money.format(total), money.format(difference), Optional.empty(), Optional.empty()));
+                    id,
+                    "CHANGED",
+                    money.format(total),
+                    money.format(difference),
+                    Optional.of(notRefunded).filter(units -> units > 0).map(money::format),
+                    Optional.empty(),
+                    Optional.empty()));
         }
 
         /**
@@ -142,6 +154,7 @@ public final class HotelDocuments {
                             isPending ? "PENDING" : "CHANGED",
                             money.format(payment.change().total()),
                             money.format(payment.amount()),
+                            Optional.empty(),
                             Optional.of(payment.progress().reference()).filter(any -> payment.isByCard()),
                             isPending && payment.isByCard() ? Optional.of(state.page(page)) : Optional.empty()));
         }

@@ -91,6 +91,11 @@ public class StayRules {
         return now.toLocalDate().minusDays(now.toLocalTime().isBefore(END_OF_NIGHT) ? 1 : 0);
     }
 
+    /** Whether the wallet checks a refund against the reversals of its payment. */
+    public boolean countsReversals() {
+        return true;
+    }
+
     /** The row of a bill. */
     public Bill stored(Bill bill) {
         return bill;

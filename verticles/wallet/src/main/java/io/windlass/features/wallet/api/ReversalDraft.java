@@ -41,8 +41,8 @@ final class ReversalDraft {
     private static final Malformed ORDERED = new Malformed(
             FieldType.INVALID_FIELD,
             ForcedReversal.FIELD.name(),
-            "this transfer belongs to a stay or a payment, which could refund it again:"
-                    + " cancel or refund that instead, or reverse a smaller amount as goodwill."
+            "this transfer belongs to a stay or a payment, which keeps its own books:"
+                    + " cancel or refund that instead, or reverse a part of a guest's payment as goodwill."
                     + " force corrects only the accounts");
 
     private final Request request;
@@ -116,7 +116,7 @@ final class ReversalDraft {
         if (paid.isEmpty()
                 || ForcedReversal.isWanted(request)
                 || !OwnedNames.isOrdered(paid.get().transfer)
-                || !isWhole(paid.get())) {
+                || !(isWhole(paid.get()) || OwnedNames.isInternal(paid.get().transfer))) {
             return ofTransfer(paid);
         }
         return new RemotePayers.FindUse(paid.get().transfer.to().name(), id.value())

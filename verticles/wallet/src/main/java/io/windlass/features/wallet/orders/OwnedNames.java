@@ -1,13 +1,18 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.features.wallet.ledger.Reversals.RefundedPayment;
 import io.windlass.features.wallet.ledger.Transfer;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The names that hotels and payments give their accounts and their transfers. */
 public final class OwnedNames {
-    private static final String HOTEL = "hotel:";
+    /** The platform's account for the commission of stays, followed by the currency. */
+    public static final String COMMISSION = RefundedPayment.HOTEL + "commission:";
+
+    private static final String HOTEL = RefundedPayment.HOTEL;
     private static final String PAYMENTS = "payments:";
 
     /** The prefixes of their accounts, on whose affinity they rely. */
@@ -23,6 +28,13 @@ public final class OwnedNames {
     private static final Pattern OF_PAYMENT = Pattern.compile(PAYMENTS + "[0-9]+(-(0|[1-9][0-9]*)){2}");
 
     private OwnedNames() {}
+
+    /** Whether both accounts belong to hotels or payments, so that no guest or buyer takes part. */
+    public static boolean isInternal(Transfer transfer) {
+        List<String> accounts = List.of(transfer.from().text(), transfer.to().text());
+        return accounts.stream().allMatch(one -> one.startsWith(PAYMENTS))
+                || accounts.stream().anyMatch(one -> one.startsWith(COMMISSION));
+    }
 
     /** Whether a hotel or a payment has ordered a transfer. Its event has no other mark of that. */
     public static boolean isOrdered(Transfer transfer) {

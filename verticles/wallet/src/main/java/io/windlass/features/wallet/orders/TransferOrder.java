@@ -3,8 +3,10 @@ package io.windlass.features.wallet.orders;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.rule.CommandId;
@@ -68,6 +70,28 @@ public record TransferOrder(
 
     /** Sends the order with the description and the metadata of its transfer. */
     public void send(Channels channels, Moment moment, String description, Labels labels) {
+        channels.send(moment, address(), arrival -> command(arrival, description, labels));
+    }
+
+    /**
+     * The payment that a refund comes from.
+     *
+     * @param returned the minor units that the orderer knows to have gone back
+     */
+    public record Refunded(String payer, String transferId, long returned) {}
+
+    /** Sends the order as an {@link OrderRefund}, which needs format 5. */
+    public void refund(Channels channels, Moment moment, String description, Labels labels, Refunded payment) {
+        Reversal.Id paid = new Reversal.Id(
+                AccountId.of(tenant, payment.payer).name(),
+                CommandId.of(payment.transferId).value());
+        channels.send(
+                moment,
+                address(),
+                arrival -> new OrderRefund(command(arrival, description, labels), paid, payment.returned));
+    }
+
+    private OrderTransfer command(Arrival arrival, String description, Labels labels) {
         Transfer transfer = new Transfer(
                 CommandId.of(id),
                 tenant,
@@ -76,7 +100,6 @@ public record TransferOrder(
                 amount,
                 currency,
                 new Note(description, labels.metadata(), Optional.empty()));
-        channels.send(
-                moment, address(), arrival -> new OrderTransfer(arrival, answer, subject, transfer, to.partition));
+        return new OrderTransfer(arrival, answer, subject, transfer, to.partition);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param subject as the orderer gave it
  * @param refusal the rejection number, or 0 on success
  * @param available the source's available balance in minor units if funds were insufficient,
- *     otherwise 0
+ *     otherwise 0 or {@link #reversed}
  * @param partition that of the source account
  * @param sequence the event there that has ended the transfer
  */
@@ -21,6 +21,11 @@ public record TransferOutcome(String subject, int refusal, long available, int p
     /** The reason for the refusal; empty on success. */
     public Optional<Rejection> rejection() {
         return refusal == 0 ? Optional.empty() : Optional.of(WalletRejection.of(refusal));
+    }
+
+    /** The change in the reversed sum of a payment, if its refund was refused for that; otherwise 0. */
+    public long reversed() {
+        return refusal == WalletRejection.REVERSAL_EXCEEDS_ORIGINAL.number() ? available : 0;
     }
 
     /** Encodes this outcome into {@code sink}. */
