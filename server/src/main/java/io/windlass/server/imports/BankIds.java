@@ -105,8 +105,7 @@ final class BankIds {
     }
 
     /** Returns the rows that are left. If only some equal rows were booked, their transaction ids tell which. */
-    private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present)
-            throws UnclearFileException {
+    private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present) {
         List<ImportedTransfer> left = new ArrayList<>();
         for (ImportedTransfer row : rows) {
             if (row.bankId().isEmpty() && !take(row, "")) {
@@ -192,21 +191,17 @@ final class BankIds {
         return rows.stream().map(ImportedTransfer::date).collect(Collectors.toSet());
     }
 
-    private boolean take(ImportedTransfer row, String separateId) throws UnclearFileException {
+    private boolean take(ImportedTransfer row, String separateId) {
         Optional<ImportedTransfer> old =
                 Optional.ofNullable(earlier.get(content(row) + separateId)).map(Deque::poll);
         if (old.filter(reversed::contains).isPresent()) {
-            skipReversed(row, "to restore it, reverse that reversal");
+            warnOfReversal(row, "to restore it, reverse that reversal");
         }
         return old.isPresent();
     }
 
-    private void skipReversed(ImportedTransfer row, String remedy) throws UnclearFileException {
-        String trouble = "\"" + row.summary() + "\" was reversed; " + remedy;
-        if (options.sameId.isEmpty()) {
-            throw new UnclearFileException(row.line(), trouble + "; to skip such rows, use --same-id known");
-        }
-        err.println(Book.skip(row.line(), trouble));
+    private void warnOfReversal(ImportedTransfer row, String remedy) {
+        err.println("line " + row.line() + ": \"" + row.summary() + "\" counts as known, but was reversed; " + remedy);
     }
 
     private boolean isReworded(ImportedTransfer row, List<ImportedTransfer> booked, boolean isUnique)
@@ -220,7 +215,7 @@ final class BankIds {
                             row, "the id " + row.bankId() + " was booked with " + old.amount() + " on " + old.date());
                 }
                 if (reversed.contains(old)) {
-                    skipReversed(row, "to book it, use --same-id new");
+                    warnOfReversal(row, "to book it, use --same-id new");
                 }
                 return true;
             }

@@ -169,15 +169,14 @@ class BankIdsIT {
     }
 
     @Test
-    void aKnownRowWhoseTransferWasReversedNeedsAnOption() throws IOException {
+    void aKnownRowWhoseTransferWasReversedIsPrintedWithItsRemedy() throws IOException {
         String row = HEADING + "2026-01-04,Inn,-5,,T1000";
         String corrected = row.replace("Inn", "Baker");
         run("l", row).done();
         reverse("l", 0);
 
-        run("l", row).refused(1, "reverse that reversal");
-        run("l", corrected).refused(1, "--same-id new");
-        assertTrue(run("l", row, "--same-id=known").done().errors().contains("was reversed"));
+        assertTrue(run("l", row).done().errors().contains("reverse that reversal"));
+        assertTrue(run("l", corrected).done().errors().contains("--same-id new"));
         assertPosted("l", "0.00");
         reverse("l", 1);
         assertEquals("", run("l", row).done().errors());
