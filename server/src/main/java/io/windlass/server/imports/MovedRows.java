@@ -3,9 +3,12 @@ package io.windlass.server.imports;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +26,7 @@ final class MovedRows {
     /** The days of the file that an earlier import has covered. */
     private final TreeSet<LocalDate> bookedDays = new TreeSet<>();
 
+    private final Set<List<String>> knownRows = new HashSet<>();
     private final List<ImportedTransfer> lacking;
 
     /**
@@ -42,6 +46,7 @@ final class MovedRows {
         this.lacking = lacking;
         Stream.concat(known.stream(), lacking.stream().filter(this::isInside))
                 .forEach(one -> bookedDays.add(one.date()));
+        known.forEach(one -> knownRows.add(similar.moved(one, one.date(), false)));
         lacking.forEach(similar::add);
     }
 
@@ -81,9 +86,16 @@ final class MovedRows {
         LocalDate date = row.date().plusDays(days);
         boolean isInFile = !date.isBefore(first) && !date.isAfter(last);
         boolean wasCovered = (days < 0 ? bookedDays.higher(row.date()) : bookedDays.lower(row.date())) != null;
-        return isInFile || (wasCovered && !isReworded && Math.abs(days) <= NEAR_DAYS)
+        return isInFile || (wasCovered && !isReworded && Math.abs(days) <= NEAR_DAYS && !isRegular(row, days))
                 ? similar.takeOn(date, row, isReworded)
                 : Optional.empty();
+    }
+
+    /** Whether an equal known row lies between a row and the date that is {@code days} away. */
+    private boolean isRegular(ImportedTransfer row, int days) {
+        return IntStream.range(Math.min(days, 0) + 1, Math.max(days, 0))
+                .mapToObj(day -> similar.moved(row, row.date().plusDays(day), false))
+                .anyMatch(knownRows::contains);
     }
 
     /** An export may have only a part of its first and last day. */

@@ -79,7 +79,8 @@ final class SimilarTransfers {
         return all.flatMap(one -> ids.stream().map(id -> new Likeness(one, id)));
     }
 
-    private List<String> moved(ImportedTransfer one, LocalDate date, boolean isReworded) {
+    /** The values that a transfer has in common with equal ones of {@code date}. */
+    List<String> moved(ImportedTransfer one, LocalDate date, boolean isReworded) {
         List<String> accounts = BankIds.accounts(one);
         String words = isReworded && accounts.contains(account)
                 ? "side " + accounts.indexOf(account)
