@@ -25,6 +25,10 @@ class GoodwillTest {
     }
 
     private Answer reverse(String original, String payer, String id, String amount) {
+        return reverse(original, payer, id, amount, false);
+    }
+
+    private Answer reverse(String original, String payer, String id, String amount, boolean isForced) {
         return inn.client.call(
                 "POST /v1/transfers/{transfer_id}/reverse",
                 original,
@@ -33,7 +37,9 @@ class GoodwillTest {
                 "transaction_id",
                 id,
                 "amount",
-                amount);
+                amount,
+                "force",
+                isForced);
     }
 
     private Answer giveBack(String id, String amount) {
@@ -83,11 +89,25 @@ class GoodwillTest {
         inn.act("change", "change_id", "a", "check_out", Inn.day(7));
         assertSpent(20_000);
 
-        has(reverse("r-1", "hotel:h1", "r-2", "15.00"), "SUCCEEDED");
+        has(reverse("r-1", "hotel:h1", "r-2", "15.00", true), "SUCCEEDED");
         inn.client.node.split();
         inn.act("cancel");
 
         assertSpent(0);
+    }
+
+    @Test
+    void aReversalThatARefundHasDeductedStaysWithTheGuest() {
+        book(50);
+        giveBack("r-1", "100.00");
+        has(reverse("r-1", "hotel:h1", "u-1", "10.00"), "SUCCEEDED");
+        inn.act("cancel");
+        giveBack("r-2", "30.00");
+
+        has(reverse("r-1", "hotel:h1", "u-2", "90.00"), "invalid-field force");
+        has(reverse("r-2", "hotel:h1", "u-3", "30.00"), "SUCCEEDED");
+        has(reverse("r-1", "hotel:h1", "u-1", "10.00"), "SUCCEEDED");
+        assertSpent(15_000);
     }
 
     @Test

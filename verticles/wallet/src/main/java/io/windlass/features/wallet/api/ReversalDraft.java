@@ -1,11 +1,14 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.Transaction;
 import io.windlass.features.wallet.history.TransferSearch;
 import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Reversal;
+import io.windlass.features.wallet.ledger.Reversals.RefundedPayment;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -26,6 +29,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigDecimal;
@@ -43,6 +47,12 @@ final class ReversalDraft {
             ForcedReversal.FIELD.name(),
             "this transfer belongs to a stay or a payment, which keeps its own books:"
                     + " cancel or refund that instead, or reverse a part of a guest's payment as goodwill."
+                    + " force corrects only the accounts");
+
+    private static final Malformed DEDUCTED = new Malformed(
+            FieldType.INVALID_FIELD,
+            ForcedReversal.FIELD.name(),
+            "a stay has deducted this reversal from a refund, so the guest would lose that part of the refund."
                     + " force corrects only the accounts");
 
     private final Request request;
@@ -111,23 +121,50 @@ final class ReversalDraft {
         }
     }
 
-    /** Earlier versions reversed such transfers, so a retry still gets its first answer. */
-    private Step<Wallets, Answer> unlessOrdered(Optional<Paid> paid, int partitions) {
-        if (paid.isEmpty()
-                || ForcedReversal.isWanted(request)
-                || !OwnedNames.isOrdered(paid.get().transfer)
-                || !(isWhole(paid.get()) || OwnedNames.isInternal(paid.get().transfer))) {
-            return ofTransfer(paid);
+    /** Finds the minor units of a payment's reversals that its stay has not deducted; no limit if it knows of none. */
+    private record FindUndeducted(Reversal.Id payment, Id128 hotel) implements RowLookup<Wallets, Long> {
+        @Override
+        public Long read(Wallets state, Moment now) {
+            RefundedPayment sums = new RefundedPayment(state.reversals(), payment, hotel);
+            return sums.reported() == 0 ? Long.MAX_VALUE : sums.reversed() - sums.reported();
         }
-        return new RemotePayers.FindUse(paid.get().transfer.to().name(), id.value())
-                .inAny(partitions)
-                .then(isRetry -> isRetry ? ofTransfer(paid) : Plan.refuse(ORDERED));
     }
 
-    private boolean isWhole(Paid paid) {
-        return amount.isEmpty()
-                || Amounts.positive(WalletFields.PART.name(), amount.get(), paid.money)
-                        .equals(Read.good(paid.transfer.amount()));
+    private Step<Wallets, Answer> unlessOrdered(Optional<Paid> paid, int partitions) {
+        if (paid.isEmpty() || ForcedReversal.isWanted(request)) {
+            return ofTransfer(paid);
+        }
+        Transfer transfer = paid.get().transfer;
+        long wanted = wantedUnits(paid.get());
+        if (OwnedNames.isOrdered(transfer) && (wanted == transfer.amount() || OwnedNames.isInternal(transfer))) {
+            return refuseUnlessRetry(paid.get(), partitions, ORDERED);
+        }
+
+        String payer = transfer.from().text();
+        Optional<Note.Original> payment = transfer.note().original();
+        if (payment.isEmpty() || !payer.startsWith(RefundedPayment.HOTEL) || !request.writes(5)) {
+            return ofTransfer(paid);
+        }
+        FindUndeducted find = new FindUndeducted(
+                Reversal.Id.of(transfer, payment.get()), transfer.from().name());
+        return Plan.read(Catalog.of(request).route(tenant, payer), find)
+                .then(free -> wanted > free ? refuseUnlessRetry(paid.get(), partitions, DEDUCTED) : ofTransfer(paid));
+    }
+
+    /** The request may have passed earlier, or in an earlier version, so a retry still gets its first answer. */
+    private Step<Wallets, Answer> refuseUnlessRetry(Paid paid, int partitions, Malformed refusal) {
+        return new RemotePayers.FindUse(paid.transfer.to().name(), id.value())
+                .inAny(partitions)
+                .then(isRetry -> isRetry ? ofTransfer(Optional.of(paid)) : Plan.refuse(refusal));
+    }
+
+    /** The minor units that the request reverses at most; 0 if its amount is malformed. */
+    private long wantedUnits(Paid paid) {
+        if (amount.isEmpty()) {
+            return paid.transfer.amount();
+        }
+        Read<Long> units = Amounts.positive(WalletFields.PART.name(), amount.get(), paid.money);
+        return units instanceof Read.Good<Long> good ? good.value() : 0;
     }
 
     private Step<Wallets, Answer> ofTransfer(Optional<Paid> paid) {

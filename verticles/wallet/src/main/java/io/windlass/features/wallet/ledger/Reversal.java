@@ -33,7 +33,7 @@ public record Reversal(Id id, long amount, List<Part> newest) {
      */
     public record Id(Id128 account, Id128 transfer) {
         /** The id of the transfer that {@code reversal} reverses. */
-        static Id of(Transfer reversal, Note.Original original) {
+        public static Id of(Transfer reversal, Note.Original original) {
             return original.part()
                     .map(Id::of)
                     .orElseGet(() -> new Id(reversal.to().name(), original.id().value()));
