@@ -69,6 +69,8 @@ class RedisClusterIT {
             client.put("/v1/users/ann/friends/ben", "{}").expect(201);
             LivePhone ann = LivePhone.of(client, "ann");
             ann.moveTo(37.5, 127);
+            // An earlier location of Ben would be a part of the snapshot.
+            ann.expect("snapshot", "");
             hear(ann, 37.51);
 
             for (String key : List.of("leaderboard:b0:1", "leaderboard:b1:1", "friends:ann", BEN)) {
