@@ -50,7 +50,7 @@ public final class GroupCounts {
     /** Followed by the format in which the node has run alone, which its log does not tell. */
     private static final String ALONE = "# ran alone in format ";
 
-    /** Followed by the name of a group that another node had before this one. */
+    /** Followed by the name of a group that exists on another node. */
     private static final String SEEN = "# another node has ";
 
     private static final String SPLITS = ".splits";
