@@ -1,9 +1,11 @@
 package io.windlass.edge.kafkawire;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.spi.queue.TransactionCoordinator.Transactor;
 import java.util.List;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -18,6 +20,10 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Gives producers their ids, and begins and ends their transactions. */
 record ProducerApis<S>(Desk<S> desk) {
+    private static final long RETRY_MILLIS = 250;
+
+    /** The retries outlast the 10 seconds that a full queue keeps an idle id, and end before a client's time-out. */
+    private static final int RETRIES_MAX = 60;
 
     List<WireApi> all() {
         return List.of(
@@ -35,7 +41,26 @@ record ProducerApis<S>(Desk<S> desk) {
         if (timeout <= 0 || timeout > desk.transactionMillisMax()) {
             throw Errors.INVALID_TRANSACTION_TIMEOUT.exception();
         }
-        return desk.run(desk.broker().transactions().init(asker, timeout)).map(answer -> initialized(call, answer));
+        return runWhenRoom(call.session(), desk.broker().transactions().init(asker, timeout), RETRIES_MAX)
+                .map(answer -> initialized(call, answer));
+    }
+
+    /**
+     * Repeats a plan while the queue is full, which slows a burst of new ids to the rate of evictions.
+     * It stops when the client has left, because a late success would fence the producer's next connection.
+     */
+    private Future<Answer> runWhenRoom(WireSession session, Plan<S> plan, int retries) {
+        return desk.run(plan).compose(answer -> {
+            if (retries == 0 || WireErrors.of(answer) != Errors.KAFKA_STORAGE_ERROR) {
+                return Future.succeededFuture(answer);
+            }
+            return Vertx.currentContext()
+                    .owner()
+                    .timer(RETRY_MILLIS)
+                    .compose(due -> session.isClosed() || session.hasEnded()
+                            ? Future.succeededFuture(answer)
+                            : runWhenRoom(session, plan, retries - 1));
+        });
     }
 
     private static InitProducerIdResponseData initialized(WireCall call, Answer answer) {

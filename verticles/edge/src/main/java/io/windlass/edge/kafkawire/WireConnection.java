@@ -34,7 +34,6 @@ final class WireConnection implements ClientPort.Client {
     private final FrameBuffer frames = new FrameBuffer();
     private final UnreadReplies unread;
     private final CallQueue calls;
-    private boolean hasEnded;
     private boolean isPaused;
     private int room;
     private int seenBytes;
@@ -72,7 +71,7 @@ final class WireConnection implements ClientPort.Client {
 
     @Override
     public void closed() {
-        hasEnded = true;
+        session.closed();
         unread.end();
         shared.room().release(room);
         room = 0;
@@ -100,7 +99,7 @@ final class WireConnection implements ClientPort.Client {
     private void take(Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
-            while (!hasEnded && bytes.isReadable()) {
+            while (!session.isClosed() && bytes.isReadable()) {
                 Optional<ByteBuffer> frame = frames.take(bytes);
                 if (frame.isPresent() && session.takeRawToken()) {
                     logIn(frame.get());
@@ -159,7 +158,7 @@ final class WireConnection implements ClientPort.Client {
 
     /** A producer with {@code acks=0} may close before its last batches are served. */
     private void serve(List<WireCall> next) {
-        if (session.hasEnded() || (hasEnded && next.get(0).key() != ApiKeys.PRODUCE)) {
+        if (session.hasEnded() || (session.isClosed() && next.get(0).key() != ApiKeys.PRODUCE)) {
             next.forEach(WireCall::end);
         } else {
             apis.serve(next);
@@ -168,7 +167,7 @@ final class WireConnection implements ClientPort.Client {
 
     private void send(List<ByteBuffer> pieces) {
         Runnable release = session.leases().answered();
-        if (pieces.isEmpty() || hasEnded || session.hasEnded()) {
+        if (pieces.isEmpty() || session.isClosed() || session.hasEnded()) {
             release.run();
             return;
         }
@@ -184,15 +183,15 @@ final class WireConnection implements ClientPort.Client {
     }
 
     private void flow() {
-        if (!hasEnded && session.hasEnded()) {
+        if (!session.isClosed() && session.hasEnded()) {
             socket.close();
         }
-        calls.serve(() -> hasEnded || !unread.isFull());
+        calls.serve(() -> session.isClosed() || !unread.isFull());
         boolean isFull = calls.isFull() || unread.isFull();
         if (isFull && !isPaused) {
             isPaused = true;
             setReading(false);
-        } else if (!isFull && isPaused && !hasEnded) {
+        } else if (!isFull && isPaused && !session.isClosed()) {
             isPaused = false;
             setReading(true);
         }

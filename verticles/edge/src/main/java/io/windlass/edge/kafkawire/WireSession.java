@@ -17,6 +17,7 @@ final class WireSession {
     private Caller caller;
     private boolean expectsRawToken;
     private boolean hasHungUp;
+    private boolean isClosed;
 
     WireSession(Callers callers, String host, int port, String client, boolean isEncrypted) {
         this.leases = new FetchLeases(isEncrypted);
@@ -78,6 +79,15 @@ final class WireSession {
     /** Whether the connection must close, also because its key has expired or was deleted. */
     boolean hasEnded() {
         return hasHungUp || !caller.isValid();
+    }
+
+    /** Notes that the socket has closed. */
+    void closed() {
+        isClosed = true;
+    }
+
+    boolean isClosed() {
+        return isClosed;
     }
 
     /** Notes a handshake of version 0, after which the next frame is a bare SASL token. */
