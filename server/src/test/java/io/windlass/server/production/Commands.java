@@ -12,6 +12,13 @@ import java.util.List;
 public final class Commands {
     private Commands() {}
 
+    /** The path of libfaketime, for {@code LD_PRELOAD}. */
+    public static String faketimeLibrary(Path directory) {
+        // faketime fails if a killed process with the same pid has left its shared memory behind.
+        String clean = "rm -f /dev/shm/faketime_shm_$$ /dev/shm/sem.faketime_sem_$$";
+        return run(directory, "sh", "-c", clean + "; exec faketime -m -f +0 printenv LD_PRELOAD");
+    }
+
     /** Runs a program in {@code directory}; fails unless it succeeds, and returns its output. */
     public static String run(Path directory, String... command) {
         try {

@@ -211,7 +211,7 @@ class ReleasedDataIT {
 
     /** A node that lives shortly after its data was written, or samples and messages would expire. */
     private Launch at(String time) {
-        String library = Commands.run(data, "faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD");
+        String library = Commands.faketimeLibrary(data);
         return Launch.on(data)
                 .under(
                         "env",

@@ -16,7 +16,7 @@ final class ShiftedClock {
 
     ShiftedClock(Path directory) {
         this.file = directory.resolve("clock");
-        this.library = Commands.run(directory, "faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD");
+        this.library = Commands.faketimeLibrary(directory);
     }
 
     /** Lets the clock run on from {@code time}. All processes follow at the next full second. */

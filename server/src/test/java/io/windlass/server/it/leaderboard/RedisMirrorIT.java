@@ -68,7 +68,7 @@ class RedisMirrorIT {
                 .with("snapshot.bytes=1048576");
         Launch longAgo = launch.under(
                 "env",
-                "LD_PRELOAD=" + Commands.run(directory, "faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"),
+                "LD_PRELOAD=" + Commands.faketimeLibrary(directory),
                 "FAKETIME=-40d",
                 "FAKETIME_DONT_FAKE_MONOTONIC=1",
                 "FAKETIME_FORCE_MONOTONIC_FIX=0");
