@@ -20,6 +20,9 @@ final class QueueDepartment implements Department {
     private static final Map<String, Integer> FAILURES =
             Map.of("mail", 0, "invoice", 1, "export", DELIVERIES, "reminder", 0);
 
+    /** A command may fill a quarter of a log segment, and the campaign's segments are small. */
+    private static final int JOBS_PER_REQUEST = 150;
+
     private final PatientClient api;
     private final Map<String, Integer> dueDays = new HashMap<>();
     private final Map<String, Integer> failuresLeft = new HashMap<>();
@@ -43,10 +46,8 @@ final class QueueDepartment implements Department {
             FAILURES.keySet().stream().sorted().forEach(kind -> batch.add(job(kind, customer, day)));
         }
         send(batch);
-        if (!lastBatch.isEmpty()) {
-            // A retry stores nothing, also days later.
-            send(lastBatch);
-        }
+        // A retry stores nothing, also days later.
+        send(lastBatch);
         lastBatch = batch;
         poll("dying-" + day.number(), 2);
         drain("worker-" + day.number());
@@ -79,7 +80,10 @@ final class QueueDepartment implements Department {
     }
 
     private void send(List<String> batch) {
-        api.post("/v1/topics/jobs/messages", "{'messages':%s}", batch);
+        for (int first = 0; first < batch.size(); first += JOBS_PER_REQUEST) {
+            List<String> part = batch.subList(first, Math.min(batch.size(), first + JOBS_PER_REQUEST));
+            api.post("/v1/topics/jobs/messages", "{'messages':%s}", part);
+        }
     }
 
     private void drain(String worker) {

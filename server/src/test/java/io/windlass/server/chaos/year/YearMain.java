@@ -14,8 +14,11 @@ import java.util.Map;
 /** {@code scripts/chaos year}. Exit codes: 0 nothing was found, 1 something was, 2 no run. */
 public final class YearMain {
     private static final String USAGE =
-            "usage: scripts/chaos year [--customers 2..40] [--stride 2..14] [--days 1..365] [--seed S]";
-    private static final int CUSTOMERS_MAX = 40;
+            "usage: scripts/chaos year [--customers 2..72] [--stride 4..14] [--days 1..365] [--seed S]";
+    private static final int CUSTOMERS_MAX = 72;
+
+    /** With a shorter stride, the present customers would not fit into one batch. */
+    private static final int STRIDE_MIN = 4;
 
     private YearMain() {}
 
@@ -45,11 +48,11 @@ public final class YearMain {
 
     private static YearCampaign.Size size(String[] arguments) {
         Map<String, Long> usual =
-                Map.of("--nodes", 1L, "--days", (long) BusinessDay.YEAR, "--stride", 7L, "--customers", 36L);
+                Map.of("--nodes", 1L, "--days", (long) BusinessDay.YEAR, "--stride", 14L, "--customers", 72L);
         Map<String, Long> options = Invocation.read(arguments, usual, USAGE);
         return new YearCampaign.Size(
                 within(options.get("--days"), 1, BusinessDay.YEAR),
-                within(options.get("--stride"), 2, BusinessDay.STRIDE_MAX),
+                within(options.get("--stride"), STRIDE_MIN, BusinessDay.STRIDE_MAX),
                 within(options.get("--customers"), 2, CUSTOMERS_MAX),
                 options.get("--seed"));
     }
