@@ -100,7 +100,9 @@ class UpgradeIT {
         upgrade(1);
         upgrade(2);
         Client operator = cluster.client(1, OPERATOR);
-        Got held = operator.post("/v1/cluster/format", "").expect(200).has("/format", "" + release.format());
+        // During an election, the answer is 503 and asks for the request again.
+        Got held = Await.until(() -> operator.post("/v1/cluster/format", ""), got -> got.status() != 503);
+        held.expect(200).has("/format", "" + release.format());
         assertEquals(1, held.json().path("held_back_by").size(), held::body);
         cluster.restart(3, newer);
         finish();
