@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,7 @@ final class WebhookDepartment implements Department, AutoCloseable {
     /** The beginning of the ids of transfers and payments that the business makes itself. */
     static final String OWN = "own-";
 
+    private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(10);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Map<String, String> ID_MEMBERS = Map.of(
             "transfer.succeeded", "transaction_id",
@@ -60,6 +62,12 @@ final class WebhookDepartment implements Department, AutoCloseable {
     public void audit(BusinessDay day, Findings findings) {
         isDown = false;
         findings.compare("webhooks", Findings.counts(owed.stream()), Findings.counts(factsByMessage.values().stream()));
+    }
+
+    /** A delivery can fail just before the receiver is back, and then waits for its next retry. */
+    @Override
+    public Duration settlingTime() {
+        return Department.super.settlingTime().plus(RETRY_DELAY_MAX);
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.windlass.server.chaos.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -19,9 +18,6 @@ import java.util.function.Consumer;
 
 /** Leads the departments and the nodes through the year. */
 final class YearCampaign {
-    /** The time for the work that follows an answer or a jump of the clock. */
-    private static final Duration SETTLING = Duration.ofSeconds(60);
-
     /** The first month after all milestones. Its processes run until the year ends. */
     private static final int SETTLED_MONTH = 8;
 
@@ -135,7 +131,7 @@ final class YearCampaign {
 
     private void audit(BusinessDay day) throws IOException {
         inAllDepartments(department -> Await.atMost(
-                                SETTLING,
+                                department.settlingTime(),
                                 () -> audit(department, day),
                                 found -> found.stream().allMatch(findings::knows))
                         .forEach(findings::add))
