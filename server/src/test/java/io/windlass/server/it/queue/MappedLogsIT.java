@@ -79,10 +79,13 @@ class MappedLogsIT {
             cluster.set("WINDLASS_GROUPS_QUEUE_WRITES", "mapped");
             cluster.set("WINDLASS_LOG_SEGMENT_BYTES", "1048576");
             cluster.run("start");
-            send(cluster.client(1), 15, () -> 200_000);
-            for (int node : cluster.nodes()) {
-                try (RawFetcher consumer = new RawFetcher(cluster.base() + 399 + node)) {
-                    Await.until(() -> sent.equals(consumer.readAll()));
+            // A partition that is read keeps its newest 8 MiB in memory. Only older frames come from the segment.
+            for (int round = 0; round < 2; round++) {
+                send(cluster.client(1), 25, () -> 200_000);
+                for (int node : cluster.nodes()) {
+                    try (RawFetcher consumer = new RawFetcher(cluster.base() + 399 + node)) {
+                        Await.until(() -> sent.equals(consumer.readAll()));
+                    }
                 }
             }
             int leader = cluster.leader(1, 2001);
