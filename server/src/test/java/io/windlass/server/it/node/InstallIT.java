@@ -16,14 +16,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs the tars, and the Debian package in a Debian of its own that boots systemd. */
 @Tag("release")
 @Tag("packages")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class InstallIT {
     private static final Path CHECKS = Project.root().resolve("server/src/test/package");
 
