@@ -13,12 +13,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * Runs one flow again and again, each time with a new id and at the next node. As a client should,
- * it repeats a run that got 202, 503, 504 or no answer; any other refusal ends it.
+ * it repeats a run that got no answer or a temporary refusal; any other refusal ends it.
  */
 final class FlowTraffic {
     /** The runs of a phase; so few that no tenant's limit of objects is reached. */
@@ -29,6 +30,7 @@ final class FlowTraffic {
 
     private final MainFlow flow;
     private final Supplier<List<Client>> nodes;
+    private final Predicate<MainFlow.Refused> isTemporary;
     private final AtomicInteger attempts = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
     private final AtomicInteger refusedForFormat = new AtomicInteger();
@@ -40,9 +42,10 @@ final class FlowTraffic {
     private volatile String last = "no failure";
 
     /** Starts the traffic; {@code nodes} supplies those that have the flow's routes now. */
-    FlowTraffic(MainFlow flow, Supplier<List<Client>> nodes) {
+    FlowTraffic(MainFlow flow, Supplier<List<Client>> nodes, Predicate<MainFlow.Refused> isTemporary) {
         this.flow = flow;
         this.nodes = nodes;
+        this.isTemporary = isTemporary;
         AFTER_A_PAUSE.execute(this::attempt);
     }
 
@@ -111,9 +114,9 @@ final class FlowTraffic {
         }
     }
 
-    private static boolean isRetryable(Throwable failure) {
+    private boolean isRetryable(Throwable failure) {
         return failure instanceof MainFlow.Refused refused
-                ? refused.isRetryable()
+                ? isTemporary.test(refused)
                 : failure.getCause() instanceof IOException;
     }
 

@@ -51,6 +51,8 @@ class UpgradeIT {
     /** Whether a node of the old version is left. */
     private boolean isMixed = true;
 
+    private volatile boolean hasStoppedOldCluster;
+
     @AfterEach
     void stop() {
         cluster.close();
@@ -64,6 +66,7 @@ class UpgradeIT {
         start(from, partitions);
 
         cluster.close();
+        hasStoppedOldCluster = true;
         cluster.start(newer);
 
         finish();
@@ -114,9 +117,15 @@ class UpgradeIT {
         cluster = new ProductionCluster(directory);
         cluster.start(launchOf(from));
         for (MainFlow flow : MainFlow.values()) {
-            traffic.add(new FlowTraffic(flow, () -> serving(flow)));
+            traffic.add(new FlowTraffic(flow, () -> serving(flow), this::isTemporary));
         }
         awaitTraffic();
+    }
+
+    /** 0.2.0 answers 400 if the outcome of a change to alert rules is unknown. This build must not. */
+    private boolean isTemporary(MainFlow.Refused refused) {
+        boolean isFromFormat2 = release == Release.FORMAT_2 && !hasStoppedOldCluster;
+        return refused.isRetryable() || (isFromFormat2 && refused.getMessage().contains("outcome is not known yet"));
     }
 
     private UnaryOperator<Launch> launchOf(Release older) throws IOException {
