@@ -1,6 +1,7 @@
 package io.windlass.server.chaos.year;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ final class LeaderboardDepartment implements Department {
         if (day.number() > 0 && day.date().getMonth() != day.plus(-1).date().getMonth()) {
             webhooks.expect("leaderboard.season_ended", Integer.toString(season));
             season++;
+            awaitSeason();
         }
         play(day, "monthly", season);
         play(day, ALL_TIME, 1);
@@ -60,6 +62,14 @@ final class LeaderboardDepartment implements Department {
             }
             findings.compare("scores of " + path, owed, found);
         });
+    }
+
+    /** A leader needs up to a second to notice that the clock has jumped. The audit finds a season that never began. */
+    private void awaitSeason() {
+        Await.atMost(
+                PatientClient.PATIENCE,
+                () -> api.read("/v1/leaderboards/monthly").json().path("season").asInt(),
+                running -> running >= season);
     }
 
     private void play(BusinessDay day, String board, int itsSeason) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * becomes a finding. Bodies are JSON templates with single quotes.
  */
 final class PatientClient {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Deployment deployment;
     private final Findings findings;
