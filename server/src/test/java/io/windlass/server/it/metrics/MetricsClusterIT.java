@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.Cluster;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,6 +49,15 @@ class MetricsClusterIT {
     private Path directory;
 
     private final Set<String> seen = new HashSet<>();
+
+    /** A replica on a new disk cannot answer alone until it has fetched the samples of the others. */
+    private static void start(Cluster cluster) throws IOException {
+        cluster.run("start");
+        for (int node : cluster.nodes()) {
+            Await.untilAsserted(() -> cluster.client(node).get("/-/ready").expect(200));
+            Await.until(() -> !Files.exists(cluster.data(node).resolve("metrics/partial")));
+        }
+    }
 
     /** The subject of the next mail; a repetition, which its id tells, is no other one. */
     private String next(SmallMailServer mail) throws InterruptedException {
@@ -96,7 +106,7 @@ class MetricsClusterIT {
                 Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
             cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
-            cluster.run("start");
+            start(cluster);
             // given a target and a rule, each put at another node
             watch(cluster, target);
             assertEquals("Subject: [FIRING:1] Visited", next(mail));
@@ -156,7 +166,7 @@ class MetricsClusterIT {
                 Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
             cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
-            cluster.run("start");
+            start(cluster);
             watch(cluster, target);
             cluster.client(1)
                     .put(
@@ -196,7 +206,7 @@ class MetricsClusterIT {
             cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
             cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
             cluster.set("WINDLASS_PEERS_REPLICAS", placedReplicas);
-            cluster.run("start");
+            start(cluster);
             watch(cluster, target);
             cluster.client(1)
                     .put("/v1/alert-rules/down", "{interval: 1s, rules: [{alert: Down, expr: up == 0}]}")
@@ -269,7 +279,7 @@ class MetricsClusterIT {
     void aFollowerThatIsLeftAloneScrapes() throws IOException {
         try (ScrapedTarget target = new ScrapedTarget();
                 Cluster cluster = new Cluster(directory)) {
-            cluster.run("start");
+            start(cluster);
             listsTheNewestValue(cluster);
             cluster.client(1)
                     .put("/v1/scrapes/shop", "{targets: ['" + target.address() + "'], interval_seconds: 1}")
