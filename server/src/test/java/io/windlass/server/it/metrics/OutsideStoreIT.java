@@ -277,17 +277,20 @@ class OutsideStoreIT {
     private void resetsAndGapsGiveTheSameAnswers(Client own, Client outside) {
         long end = System.currentTimeMillis() / 1_000;
         Random random = new Random(1);
+        int sent = 0;
         for (String name : List.of("a", "b", "c")) {
             StringJoiner points = new StringJoiner(",", "\"gauge\":{\"dataPoints\":[", "]}");
             int count = 0;
             for (long time = end - 3_600; time < end; time += random.nextInt(12) == 0 ? 400 : 15) {
                 count = random.nextInt(10) == 0 ? random.nextInt(count + 1) : count + random.nextInt(50);
                 points.add("{\"timeUnixNano\":\"%d000000000\",\"asDouble\":%d}".formatted(time, count));
+                sent++;
             }
             send(own, name, points.toString(), 0);
             send(outside, name, points.toString(), 0);
         }
-        await(outside, "count_over_time(a[1h]) + count_over_time(b[1h]) + count_over_time(c[1h])");
+        // Old and recent samples reach the store in separate requests.
+        await(outside, "count_over_time(a[2h]) + count_over_time(b[2h]) + count_over_time(c[2h]) == " + sent);
         for (String query : ComparedQueries.OVER_RESETS_AND_GAPS.lines().toList()) {
             String path = "/api/v1/query_range?start=%d&end=%d&step=20&query=%s"
                     .formatted(end - 3_600, end, URLEncoder.encode(query, StandardCharsets.UTF_8));
