@@ -52,9 +52,19 @@ public record EvictProducers(List<Transaction> ids, List<Enlistment> enlistments
                 .due(
                         idle.aheadBy(Transaction.IDLE_NANOS),
                         ROWS_MAX,
-                        row -> row.isFinished() && isShort.test(row.id().tenant()))
+                        row -> isShort.test(row.id().tenant()) && isSpare(row, deadlines))
                 .forEach(row -> due.add(new EvictProducers(List.of(row), List.of(), List.of())));
         return due;
+    }
+
+    /**
+     * An eviction fails the producer's next transaction. So an id stays longer if its producer has run several
+     * transactions, or has come back after an error such as an eviction.
+     */
+    private static boolean isSpare(Transaction row, Deadlines deadlines) {
+        boolean isReused = row.serial() > 1 || !row.earlier().equals(Transaction.Session.NONE);
+        return row.isFinished()
+                && (!isReused || deadlines.isDue(row.dueAtNanos() - Transaction.IDLE_NANOS + SILENT_NANOS));
     }
 
     private static boolean isSpare(Topics rows, Producer row, Deadlines deadlines, IntPredicate isShort) {

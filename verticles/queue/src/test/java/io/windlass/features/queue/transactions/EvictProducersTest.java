@@ -53,6 +53,38 @@ class EvictProducersTest {
     }
 
     @Test
+    void aProducerWithSeveralTransactionsCommitsAfterAPause() {
+        var session = begin("steady");
+        end(session);
+        end(begin(session, 1));
+        end(begin("once"));
+
+        due(290, 0).forEach(log::submit);
+
+        assertEquals(List.of(1L, 0L, 0L), rows());
+        end(begin(session, 2));
+        assertEquals(List.of("a=0", "a=1", "a=0", "a=2"), stored());
+        due(301, 0).forEach(log::submit);
+        assertEquals(List.of(0L, 0L, 0L), rows());
+        log.commitAll();
+        user.checkReplay();
+    }
+
+    @Test
+    void aProducerThatReturnsAfterItsEvictionKeepsItsIdOverTheNextPause() {
+        var evicted = begin("slow");
+        end(evicted);
+        due(11, 0).forEach(log::submit);
+        assertEquals(List.of(0L, 0L, 0L), rows());
+        assertInstanceOf(
+                Answer.Accepted.class, user.queue.run(user.broker.transactions().init(evicted, 900_000)));
+
+        due(290, 0).forEach(log::submit);
+
+        assertEquals(List.of(1L, 0L, 0L), rows());
+    }
+
+    @Test
     void theRepeatedBatchesOfAnEvictedProducerAreNotStoredAgain() {
         user.put("orders", 1);
         produce(7, 0, 1);
@@ -114,10 +146,13 @@ class EvictProducersTest {
 
     private TransactionCoordinator.Transactor begin(String name) {
         user.put("orders", 1);
-        var session = user.init(name, 900_000);
+        return begin(user.init(name, 900_000), 0);
+    }
+
+    private TransactionCoordinator.Transactor begin(TransactionCoordinator.Transactor session, int sequence) {
         user.queue.run(user.broker.transactions().extend(session, List.of(LANE), none -> {}));
-        user.produce(
-                LANE, Batches.transactional(KafkaUser.batch(List.of("a=1")), session.producer(), session.epoch(), 0));
+        var batch = KafkaUser.batch(List.of("a=" + sequence));
+        user.produce(LANE, Batches.transactional(batch, session.producer(), session.epoch(), sequence));
         return session;
     }
 
