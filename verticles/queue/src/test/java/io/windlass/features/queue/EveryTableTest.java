@@ -68,7 +68,9 @@ class EveryTableTest {
                 () -> user.queue.run(user.broker.transactions().abort(0, session.producer(), session.epoch())));
         user.queue.submit(new Verb.Intent<>(jobs.route(), new SkipOffsets(1, jobs)));
         empties("group-members roster-entries", () -> settle(Duration.ofMinutes(1)));
-        empties("transactional-ids enlistments queue-producers", this::runShortOfMemory);
+        empties("enlistments queue-producers", () -> runShortOfMemory(Duration.ofSeconds(11)));
+        // The abort has given the id a further session, so it stays as long as a reused one.
+        empties("transactional-ids", () -> runShortOfMemory(Duration.ofSeconds(301)));
         empties("reader-groups group-progress open-keys polled-lanes key-backlogs dead-letters", () -> {
             call("DELETE /v1/groups/{group}", "group", "workers");
             settle(Duration.ZERO);
@@ -169,7 +171,7 @@ class EveryTableTest {
         return names;
     }
 
-    private void runShortOfMemory() {
+    private void runShortOfMemory(Duration later) {
         for (LiveRun<Topics> log : user.queue.partitions()) {
             List<Command<Topics>> due = new ArrayList<>();
             log.ask((rows, now) -> Lookup.done(
@@ -177,7 +179,7 @@ class EveryTableTest {
                     OptionalParts.evictions(
                             user.queue.feature(),
                             rows,
-                            Deadlines.at(now.timeNanos() + 11_000_000_000L),
+                            Deadlines.at(now.timeNanos() + later.toNanos()),
                             tenant -> true)));
             due.forEach(log::submit);
             log.commitAll();
