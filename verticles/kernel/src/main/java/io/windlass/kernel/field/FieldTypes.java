@@ -27,8 +27,14 @@ public final class FieldTypes {
                                 && isUnicode(text)
                                 && matches.test(text)
                         ? Read.good(text)
-                        : Read.bad(code, name, name + " must match " + pattern),
+                        : mismatch(code, name, raw, pattern),
                 textSchema(pattern, lengthMax));
+    }
+
+    /** Refuses a value. A number may look as if it matched the pattern, so its refusal names the type. */
+    static Read<String> mismatch(String code, String name, Object raw, String pattern) {
+        String type = raw instanceof String ? "" : " must be a string, in quotes, and";
+        return Read.bad(code, name, name + type + " must match " + pattern);
     }
 
     /**

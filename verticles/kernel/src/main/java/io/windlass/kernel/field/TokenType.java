@@ -51,7 +51,7 @@ public final class TokenType implements FieldType<String> {
     public Read<String> read(String name, Object raw) {
         return raw instanceof String text && matches(text)
                 ? Read.good(text)
-                : Read.bad(code, name, name + " must match " + pattern);
+                : FieldTypes.mismatch(code, name, raw, pattern);
     }
 
     @Override
