@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.hotel.state.Stay;
 import io.windlass.kernel.field.FieldType;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -151,6 +153,13 @@ class HotelTest {
         assertEquals("invalid-stay check_out", house.draft(FIRST, FIRST));
         assertEquals("invalid-stay check_out", house.draft(FIRST, "9999-12-31"));
         assertEquals("invalid-stay check_in", house.draft("2026-12-01", FIRST));
+        LocalDate day = LocalDate.parse(FIRST);
+        assertEquals(
+                "check_out must be 1 to " + Stay.NIGHTS_MAX + " days after check_in",
+                new Stay("h1", "double", day, day, 1, null)
+                        .wrong(day)
+                        .orElseThrow()
+                        .detail());
     }
 
     private void change(Map<String, Object> terms) {

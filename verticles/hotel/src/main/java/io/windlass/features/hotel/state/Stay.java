@@ -63,15 +63,19 @@ public record Stay(
     public Optional<Malformed> wrong(LocalDate today) {
         return checkIn.isBefore(today)
                 ? Optional.of(new Malformed(INVALID, "check_in", "check_in lies in the past"))
-                : wrong("check_out", checkIn, checkOut, NIGHTS_MAX);
+                : wrong("check_in", "check_out", checkIn, checkOut, NIGHTS_MAX);
     }
 
     /** Validates that a range has 1 to {@code nightsMax} nights. */
     public static Optional<Malformed> wrong(String field, LocalDate from, LocalDate to, int nightsMax) {
+        return wrong("from", field, from, to, nightsMax);
+    }
+
+    private static Optional<Malformed> wrong(String start, String field, LocalDate from, LocalDate to, int nightsMax) {
         long nights = ChronoUnit.DAYS.between(from, to);
         return nights >= 1 && nights <= nightsMax && to.getYear() <= YEAR_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        new Malformed(INVALID, field, field + " must be 1 to " + nightsMax + " days after the first"));
+                        new Malformed(INVALID, field, field + " must be 1 to " + nightsMax + " days after " + start));
     }
 }
