@@ -79,6 +79,11 @@ class ClusterIT {
             }
             cluster.run("restart", Integer.toString(second));
             assertFalse(cluster.leader(first, 1) == second);
+            // and a start resumes a node that is paused
+            cluster.run("pause", "3");
+            assertTrue(cluster.run("status").contains("silent"));
+            cluster.run("start");
+            cluster.client(3).get("/v1/info").expect(200);
         }
     }
 
