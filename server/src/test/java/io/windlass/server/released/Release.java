@@ -11,7 +11,8 @@ public enum Release {
     FORMAT_1("ed1f3272", 1),
     FORMAT_2("14b101a8", 2),
     FORMAT_3("80717638", 3),
-    FORMAT_4("2936e976", 4);
+    FORMAT_4("2936e976", 4),
+    FORMAT_5("13ba96fc", 5);
 
     private static final String BUILD = """
             set -euo pipefail

@@ -28,6 +28,7 @@ class ReleasedApiIT {
             }
             Set<String> lost = classNames(ApiBreaks.releasedDocument(Release.FORMAT_3));
             lost.addAll(classNames(ApiBreaks.releasedDocument(Release.FORMAT_4)));
+            lost.addAll(classNames(ApiBreaks.releasedDocument(Release.FORMAT_5)));
             lost.removeAll(classNames(current));
             assertEquals(Set.of(), lost);
         }

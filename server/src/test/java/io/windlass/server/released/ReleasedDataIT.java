@@ -1,5 +1,6 @@
 package io.windlass.server.released;
 
+import static io.windlass.server.released.ReleasedAnswers.assertAnswer;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.client.Await;
 import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.BackupProcess;
+import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
@@ -23,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.zip.ZipEntry;
@@ -42,7 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 1 has a snapshot, files of old ids, accounts in all states, and leaderboards with a revocation.
  * Format 2 has the same on three partitions, and data of every other system. Format 3 adds a
  * dispute, a changed stay, taxes, an ended season and a compacted topic. Format 4 adds a reference, a
- * sweep, legs by percent, a leaderboard by score range, an invitation, and two groups that have split.
+ * sweep, legs by percent, a leaderboard by score range, an invitation, and two groups that have split. Format 5
+ * adds value dates, a hold with a reference, accounts without affinity, and a batch with an Idempotency-Key.
  */
 @Tag("quick")
 class ReleasedDataIT {
@@ -69,6 +71,11 @@ class ReleasedDataIT {
         compare("/released/format-4", at("2026-12-31 09:00:00"), ReleasedDataIT::lasting);
     }
 
+    @Test
+    void theFifthFormatReadsAsItDid() throws IOException {
+        compare("/released/format-5", at("2027-01-03 18:15:00"), ReleasedDataIT::lasting);
+    }
+
     /** The node was restored from a backup, and killed with open Sagas. Its webhook lags, and a 410 has disabled it. */
     @Test
     void aKilledNodeOfTheFourthFormatFinishesItsSagasAndDeliveries() throws IOException {
@@ -80,13 +87,50 @@ class ReleasedDataIT {
             Client http = client(server, answers.get("owner").asText());
             Await.untilAsserted(() -> http.get("/v1/audit/in-transit").has("/total", "0"));
             compare(answers, http, ReleasedDataIT::lasting);
-            for (JsonNode key : answers.get("keys")) {
-                client(server, key.get(0).asText())
-                        .get("/v1/accounts/a0")
-                        .expect(key.get(1).asInt());
-            }
+            checkKeys(answers, server, "/v1/accounts/a0");
             receiver.subscribe(http, "w");
             receiver.await(answers.get("undelivered"));
+        }
+    }
+
+    /**
+     * The node was killed with open runs of Sagas. It has keys, tokens, and a disabled webhook with two secrets. A
+     * payout waits for money that a transfer has taken, a stay for its card, and another for its debit.
+     */
+    @Test
+    void aKilledNodeOfTheFifthFormatKeepsItsSecretsAndEndsWhatWaits() throws IOException {
+        JsonNode answers = open("/released/format-5-killed");
+        Launch launch = at("2027-01-04 04:12:00")
+                .with("http.keys=" + answers.get("http.keys").asText());
+        try (RunningServer server = start(launch);
+                TransferReceiver receiver = new TransferReceiver()) {
+            Client http = client(server, answers.get("owner").asText());
+            Await.untilAsserted(() -> http.get("/v1/audit/in-transit").has("/total", "0"));
+            compare(answers, http, ReleasedDataIT::lasting);
+            checkKeys(answers, server, "/v1/accounts/a0");
+            receiver.subscribe(http, "w");
+            receiver.await(answers.get("undelivered"));
+            answers.get("secrets").forEach(secret -> receiver.assertSignedWith(secret.asText()));
+
+            http.post("/v1/transfers", Bodies.transfer("erin", "payments:payable:s1", "10.00", "back"))
+                    .expect(200);
+            endPayment(http, answers.at("/stays/card"), "/pay", "{\"card\":\"pays\"}");
+            endPayment(http, answers.at("/stays/debit"), "/simulate", "{\"event\":\"debit_succeeds\"}");
+            Await.untilAsserted(() -> http.get("/v1/payouts/out-1").has("/status", "PAID"));
+            http.get("/v1/audit/trial-balance").has("/balanced", "true");
+        }
+    }
+
+    private static void endPayment(Client http, JsonNode stay, String action, String body) {
+        http.post("/sandbox/payments/" + stay.get("payment_id").asText() + action, body)
+                .expect(200);
+        String path = "/v1/reservations/" + stay.get("reservation_id").asText();
+        Await.untilAsserted(() -> http.get(path).has("/status", "PAID"));
+    }
+
+    private static void checkKeys(JsonNode answers, RunningServer server, String path) {
+        for (JsonNode key : answers.get("keys")) {
+            client(server, key.get(0).asText()).get(path).expect(key.get(1).asInt());
         }
     }
 
@@ -102,11 +146,7 @@ class ReleasedDataIT {
         try (RunningServer server = start(launch);
                 Redis redis = new Redis(port)) {
             compare(answers, client(server, owner), ReleasedDataIT::lasting);
-            for (JsonNode key : answers.get("keys")) {
-                client(server, key.get(0).asText())
-                        .get("/v1/payments/p-0")
-                        .expect(key.get(1).asInt());
-            }
+            checkKeys(answers, server, "/v1/payments/p-0");
             assertEquals("+OK", redis.send("AUTH " + owner));
             for (JsonNode read : answers.get("redis")) {
                 assertEquals(read.get(1).asText(), redis.send(read.get(0).asText()));
@@ -116,14 +156,14 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed"})
+    @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed", "5", "5-killed"})
     void everyLoggedCommandIsDecidedAsItWas(String format) throws Exception {
         unpack("/released/format-" + format + ".zip");
         BackupProcess.replay("--data", data.toString(), "--diff").done();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed"})
+    @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed", "5", "5-killed"})
     @Tag("release")
     void itsBackupPassesTheChecksOfARestore(String format, @TempDir Path place) throws IOException {
         unpack("/released/format-" + format + ".zip");
@@ -141,7 +181,13 @@ class ReleasedDataIT {
 
     @Tag("release")
     @ParameterizedTest
-    @CsvSource({"1, 2026-12-26 07:00:00", "2, 2026-12-26 07:00:00", "3, 2026-12-29 05:30:00", "4, 2026-12-31 09:00:00"})
+    @CsvSource({
+        "1, 2026-12-26 07:00:00",
+        "2, 2026-12-26 07:00:00",
+        "3, 2026-12-29 05:30:00",
+        "4, 2026-12-31 09:00:00",
+        "5, 2027-01-03 18:15:00"
+    })
     void itReadsTheSameAfterASplitAndTakesNewTransfers(String format, String time) throws Exception {
         JsonNode answers = open("/released/format-" + format);
         try (RunningServer server = start(at(time))) {
@@ -186,14 +232,14 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2,2026-12-26 07:00:00", "3, 2026-12-29 05:30:00", "4, 2026-12-31 09:00:00"})
+    @CsvSource({"2,2026-12-26 07:00:00", "3, 2026-12-29 05:30:00", "4, 2026-12-31 09:00:00", "5, 2027-01-03 18:15:00"})
     @Tag("release")
     void aReleasedQueueGainsLogs(String format, String time) throws IOException {
         JsonNode answers = open("/released/format-" + format);
         try (RunningServer server = start(at(time))) {
             Client http = server.client();
             Splits.split(http, "queue", 2 * Splits.count(http, "queue"));
-            compare(answers, http, format.equals("4") ? ReleasedDataIT::lasting : ReleasedDataIT::converted);
+            compare(answers, http, Integer.parseInt(format) >= 4 ? ReleasedDataIT::lasting : ReleasedDataIT::converted);
             String topic = "/v1/topics/orders";
             JsonNode before =
                     http.get(topic + "/partitions/0/messages").expect(200).json();
@@ -290,32 +336,6 @@ class ReleasedDataIT {
                 }
             }
         }
-    }
-
-    /** Later versions may add members, and change none. */
-    private static void assertAnswer(JsonNode expected, JsonNode actual, String of) {
-        assertEquals(expected, known(expected, actual), of);
-    }
-
-    private static JsonNode known(JsonNode expected, JsonNode actual) {
-        if (expected.isObject() && actual.isObject()) {
-            ObjectNode known = ((ObjectNode) actual).deepCopy();
-            known.retain(expected.properties().stream()
-                    .map(member -> member.getKey())
-                    .toList());
-            expected.properties().forEach(member -> {
-                JsonNode value = actual.path(member.getKey());
-                known.set(member.getKey(), known(member.getValue(), value));
-            });
-            return known;
-        }
-        if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {
-            Iterator<JsonNode> values = actual.elements();
-            var known = new ObjectMapper().createArrayNode();
-            expected.forEach(one -> known.add(known(one, values.next())));
-            return known;
-        }
-        return actual;
     }
 
     /** Like an answer, the cursor of a statement may grow, and changes none of its released bytes. */
