@@ -6,7 +6,7 @@
 
   <groupId>io.windlass</groupId>
   <artifactId>windlass</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Windlass</name>
 

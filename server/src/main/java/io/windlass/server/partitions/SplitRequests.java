@@ -39,8 +39,6 @@ import java.util.function.Supplier;
  */
 record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes) {
     /** A node of an earlier format cannot take samples. */
-    private static final int PRICING_FORMAT = 5;
-
     Future<Answer> split(String name, int count, boolean isDryRun) {
         Optional<PartitionGroup> found = maker.config()
                 .groups()
@@ -85,9 +83,6 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
 
     private Future<Answer> price(PartitionGroup group) {
         PartitionGroup children = group.in(group.generation() + 1);
-        if (!maker.service().writes(PRICING_FORMAT)) {
-            return Future.succeededFuture(Answer.done(plan(children)));
-        }
         List<Future<Reply>> replies = new ArrayList<>();
         Collection<List<Long>> rows = read(group, FormatFeature.ONLY, new ChildRows(children.partitions()), replies);
         List<Collection<Traffic>> traffic = new ArrayList<>();

@@ -14,19 +14,16 @@ record SplitRoom(NodeConfig config, DiskBudget disk) {
     /** A child may copy the open segment, and begins another. */
     private static final int SEGMENTS_NEEDED = 2;
 
-    /** Departed accounts leave memory from this format on. */
-    private static final int ARCHIVING_FORMAT = 5;
-
     /** The room that {@code replicas} lack, whose tables keep {@code lastingBytes}. Added logs load no rows. */
-    Optional<String> obstacle(PartitionGroup group, long lastingBytes, long replicas, int format) {
+    Optional<String> obstacle(PartitionGroup group, long lastingBytes, long replicas) {
         return group.isAdding()
                 ? diskObstacle(0, replicas)
-                : memoryObstacle(config.memory(), MemoryPart.tablesOf(group.kind()), lastingBytes, format)
+                : memoryObstacle(config.memory(), MemoryPart.tablesOf(group.kind()), lastingBytes)
                         .or(() -> diskObstacle(lastingBytes, replicas));
     }
 
     /** Caches are no obstacle: those of the parents end with them, and the others give way. */
-    static Optional<String> memoryObstacle(MemoryBudget memory, MemoryPart part, long tables, int format) {
+    static Optional<String> memoryObstacle(MemoryBudget memory, MemoryPart part, long tables) {
         long others = Arrays.stream(MemoryPart.values())
                 .filter(other -> other != part)
                 .mapToLong(other -> memory.data().containsKey(other)
@@ -40,11 +37,7 @@ record SplitRoom(NodeConfig config, DiskBudget disk) {
                     + ": raise its heap");
         }
 
-        boolean keepsDeparted = part == MemoryPart.MONEY && format < ARCHIVING_FORMAT;
-        return keepsDeparted && own.used() + tables > PartMemory.largestHolder(own.used() + own.free())
-                ? Optional.of("may be full after the split, since in format " + format + " both children keep all ids"
-                        + " and metadata of accounts: finish the upgrade with POST /v1/cluster/format")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private Optional<String> diskObstacle(long tables, long replicas) {

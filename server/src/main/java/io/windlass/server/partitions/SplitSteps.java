@@ -138,8 +138,7 @@ final class SplitSteps {
                 Future.succeededFuture(room.obstacle(
                                 group,
                                 partitions.lastingBytes(group),
-                                replicas(group).count(),
-                                maker.service().format().inUse())
+                                replicas(group).count())
                         .map(why -> named(Unavailable.Reason.STORAGE_FULL, why))
                         .or(() -> partitions
                                 .trouble()

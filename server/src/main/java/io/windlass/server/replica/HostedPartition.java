@@ -133,9 +133,7 @@ public final class HostedPartition {
         if (watch.standing().role() != ReplicaStatus.Role.RECOVERING && partition.isLocal()) {
             lag.measure(partition);
         }
-        preference
-                .look(watch.standing(), view, watch.clusterFormat())
-                .ifPresent(node -> partition.handOver(Optional.of(node)));
+        preference.look(watch.standing(), view).ifPresent(node -> partition.handOver(Optional.of(node)));
     }
 
     /** Ends a replica that has moved away; completes when none of its threads touches a file. */

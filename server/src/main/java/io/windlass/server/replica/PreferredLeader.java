@@ -21,9 +21,6 @@ public final class PreferredLeader {
     /** The number of checks to wait after the preferred node gave up leadership while running. */
     static final int PEACE_LOOKS = 300;
 
-    /** A node of an earlier format would hand a shared lead back. */
-    private static final int SHARING_FORMAT = 5;
-
     private final int partition;
     private final List<String> nodes;
     private final String self;
@@ -54,9 +51,9 @@ public final class PreferredLeader {
     }
 
     /** Call once a second; returns the node to hand leadership to, if that is due. */
-    Optional<String> look(ReplicaStatus standing, ClusterView view, int format) {
+    Optional<String> look(ReplicaStatus standing, ClusterView view) {
         SharedLead lead = new SharedLead(view, nodes);
-        boolean mayShare = GroupKind.having(partition) == GroupKind.MONEY && format >= SHARING_FORMAT;
+        boolean mayShare = GroupKind.having(partition) == GroupKind.MONEY;
         int followed = mayShare ? lead.followed(partition) : partition;
         prefer(lead.home(followed));
         if (preferred.equals(self)) {

@@ -20,28 +20,18 @@ class SplitRoomTest {
     void onlyLastingRowsAreAnObstacle() {
         money.hold(2_000);
         money.pool().acquire(5_000);
-        assertEquals(Optional.empty(), obstacle(5));
+        assertEquals(Optional.empty(), obstacle());
 
         money.hold(700);
-        assertTrue(obstacle(5).orElseThrow().contains("needs 5400 bytes of free memory"));
+        assertTrue(obstacle().orElseThrow().contains("needs 5400 bytes of free memory"));
     }
 
-    @Test
-    void duringAnUpgradeTheAccountsMustFitTwice() {
-        money.hold(1_300);
-        assertEquals(Optional.empty(), obstacle(4));
-
-        money.hold(100);
-        assertTrue(obstacle(4).orElseThrow().contains("finish the upgrade"));
-        assertEquals(Optional.empty(), obstacle(5));
-    }
-
-    private Optional<String> obstacle(int format) {
+    private Optional<String> obstacle() {
         Map<MemoryPart, MemoryPool> pools = new EnumMap<>(MemoryPart.class);
         for (MemoryPart part : MemoryPart.values()) {
             pools.put(part, part == MemoryPart.MONEY ? money.pool() : new MemoryPool(part.name(), 0));
         }
         MemoryBudget memory = new MemoryBudget(16_000, pools, money.pool(), Map.of(MemoryPart.MONEY, money));
-        return SplitRoom.memoryObstacle(memory, MemoryPart.MONEY, money.used(), format);
+        return SplitRoom.memoryObstacle(memory, MemoryPart.MONEY, money.used());
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster of 0.4.0 with one replica of each partition, so that old and new nodes relay to each other. */
+/** Upgrades a cluster of 0.5.0 with one replica of each partition, so that old and new nodes relay to each other. */
 @Tag("release")
 @Tag("upgrades")
 class PlacedUpgradeIT {
@@ -62,19 +62,19 @@ class PlacedUpgradeIT {
 
     @Test
     void everyNodeServesEverythingAtEachStep() throws IOException {
-        start(Release.FORMAT_4);
+        start(Release.FORMAT_5);
         runFlows(1, "old");
         upgrade();
     }
 
     @Test
-    void theFirstNewNodeRaisesAClusterThatHasStayedAtFormat3() throws IOException {
-        start(Release.FORMAT_3);
-        NODES.forEach(one -> awaitFormat(one, 3));
-        running.values().forEach(server -> assertEquals(0, server.terminate()));
+    void theFirstNewNodeRaisesAClusterThatHasStayedAtFormat4() throws IOException {
         start(Release.FORMAT_4);
+        NODES.forEach(one -> awaitFormat(one, 4));
+        running.values().forEach(server -> assertEquals(0, server.terminate()));
+        start(Release.FORMAT_5);
         runFlows(1, "old");
-        awaitFormat(1, 3);
+        awaitFormat(1, 4);
         // Until the raise, this node cannot read what the others relay, and logs so.
         restartOnThisBuild(1);
         upgrade();
@@ -133,7 +133,7 @@ class PlacedUpgradeIT {
             }
             if (node == 2) {
                 Splits.split(client(1), "live", 6);
-                client(1).get("/v1/info").has("/format", "4");
+                client(1).get("/v1/info").has("/format", "5");
             }
         }
 
@@ -144,7 +144,7 @@ class PlacedUpgradeIT {
     private void restartOnThisBuild(int node) throws IOException {
         assertEquals(0, running.get(node).terminate());
         running.put(node, launch(node).startReady());
-        NODES.forEach(one -> awaitFormat(one, 4));
+        NODES.forEach(one -> awaitFormat(one, 5));
     }
 
     private void awaitFormat(int node, int format) {

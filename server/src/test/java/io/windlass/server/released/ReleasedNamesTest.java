@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * file has a line for each; a message's line ends with the first format that has it.
  */
 class ReleasedNamesTest {
-    private static final int RELEASED_FORMAT = 4;
+    private static final int RELEASED_FORMAT = 5;
     private static final String FORMAT = " format ";
     private static final List<Feature<?>> FEATURES = Stream.concat(
                     Features.all().stream(),
@@ -88,7 +88,7 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, RELEASED_FORMAT})
+    @ValueSource(ints = {3, 4, RELEASED_FORMAT})
     void releasedRowsOnlyGainComponentsOfANewFormat(int format) throws IOException {
         List<String> current = layouts(format);
         assertEquals(

@@ -61,7 +61,7 @@ class UpgradeIT {
 
     /** With one partition, format 2 nodes served most systems without ever raising the format. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1", "FORMAT_3, 4"})
+    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1", "FORMAT_3, 4", "FORMAT_4, 4"})
     void allNodesOfAnOlderReleaseRestartOnThisBuild(Release from, int partitions) throws Exception {
         start(from, partitions);
 
@@ -73,16 +73,16 @@ class UpgradeIT {
     }
 
     @Test
-    void aNewNodeInAClusterOfFormat3NamesTheNodeThatItWaitsFor() throws Exception {
-        start(Release.FORMAT_3, 4);
-        cluster.restart(2, launchOf(Release.FORMAT_4));
+    void aNewNodeInAClusterOfFormat4NamesTheNodeThatItWaitsFor() throws Exception {
+        start(Release.FORMAT_4, 4);
+        cluster.restart(2, launchOf(Release.FORMAT_5));
         cluster.stop(3);
         cluster.stop(1);
 
         RunningServer waiting = cluster.begin(1, newer);
         Await.until(waiting::stderr, log -> log.contains("start the nodes [3] on this version"));
         assertFalse(waiting.isReady());
-        cluster.client(2, OPERATOR).get("/v1/info").has("/format", "3");
+        cluster.client(2, OPERATOR).get("/v1/info").has("/format", "4");
 
         cluster.begin(3, newer).awaitReady();
         waiting.awaitReady();
@@ -94,7 +94,7 @@ class UpgradeIT {
     @ParameterizedTest
     @ValueSource(ints = {4, 1})
     void thePreviousReleaseUpgradesNodeByNode(int partitions) throws Exception {
-        start(Release.FORMAT_4, partitions);
+        start(Release.FORMAT_5, partitions);
 
         upgrade(1);
         upgraded.remove(1);
@@ -107,6 +107,24 @@ class UpgradeIT {
         Got held = Await.until(() -> operator.post("/v1/cluster/format", ""), got -> got.status() != 503);
         held.expect(200).has("/format", "" + release.format());
         assertEquals(1, held.json().path("held_back_by").size(), held::body);
+        cluster.restart(3, newer);
+        finish();
+    }
+
+    /** The first new node raises the format while the others still relay requests of format 4 to it. */
+    @Test
+    void aClusterOfThePreviousReleaseThatHasStayedAtFormat4UpgradesNodeByNode() throws Exception {
+        start(Release.FORMAT_4, 4);
+        for (int node : NODES) {
+            cluster.restart(node, launchOf(Release.FORMAT_5));
+        }
+        awaitTraffic();
+        NODES.forEach(node -> cluster.client(node, OPERATOR).get("/v1/info").has("/format", "4"));
+
+        upgrade(1);
+        NODES.forEach(node -> cluster.client(node, OPERATOR).get("/v1/info").has("/format", "5"));
+        cluster.restart(2, newer);
+        awaitTraffic();
         cluster.restart(3, newer);
         finish();
     }

@@ -28,12 +28,12 @@ class PreferredLeaderTest {
     private final PreferredLeader first = of(1);
 
     @Test
-    void inFormat4NodesTakeTurnsInTheOrderOfTheirNames() {
-        List<Integer> given = IntStream.rangeClosed(1, 6)
+    void outsideMoneyNodesTakeTurnsInTheOrderOfTheirNames() {
+        List<Integer> given = IntStream.rangeClosed(1_001, 1_006)
                 .filter(number -> looks(of(number)) > 0)
                 .boxed()
                 .toList();
-        assertEquals(List.of(1, 3, 4, 6), given);
+        assertEquals(List.of(1_002, 1_003, 1_005, 1_006), given);
     }
 
     @Test
@@ -46,16 +46,16 @@ class PreferredLeaderTest {
 
     @Test
     void aNodeThatGaveItAwayIsLeftInPeace() {
-        first.look(START.following(Optional.of("a")), ClusterView.EMPTY, 4);
-        first.look(START.following(Optional.empty()), ClusterView.EMPTY, 4);
+        first.look(START.following(Optional.of("a")), ClusterView.EMPTY);
+        first.look(START.following(Optional.empty()), ClusterView.EMPTY);
         assertEquals(PEACE_LOOKS, looks(first));
     }
 
     @Test
     void aNodeThatDiedAsLeaderGetsItBackSoon() {
-        first.look(START.following(Optional.of("a")), ClusterView.EMPTY, 4);
+        first.look(START.following(Optional.of("a")), ClusterView.EMPTY);
         there.remove("a");
-        first.look(LEADS, ClusterView.EMPTY, 4);
+        first.look(LEADS, ClusterView.EMPTY);
         there.add("a");
         assertEquals(STEADY_LOOKS, looks(first));
     }
@@ -64,7 +64,7 @@ class PreferredLeaderTest {
     void moneyDoesNotFollowANodeThatLacksTheLeadOfTheLowestPartition() {
         PreferredLeader third = of(3);
         for (int look = 0; look < PEACE_LOOKS; look++) {
-            assertEquals(Optional.empty(), third.look(LEADS, ClusterView.EMPTY, 5));
+            assertEquals(Optional.empty(), third.look(LEADS, ClusterView.EMPTY));
         }
     }
 
@@ -76,11 +76,11 @@ class PreferredLeaderTest {
         var report = new NodeReport(settings, 5, "", 0, none, none, leads, none, none, false, none);
         var view = new ClusterView(Placement.NONE, new TreeMap<>(Map.of("a", report)));
         PreferredLeader third = of(3);
-        third.look(START.following(Optional.of("a")), view, 5);
+        third.look(START.following(Optional.of("a")), view);
         for (int look = 1; look < STEADY_LOOKS; look++) {
-            assertEquals(Optional.empty(), third.look(LEADS, view, 5));
+            assertEquals(Optional.empty(), third.look(LEADS, view));
         }
-        assertEquals(Optional.of("a"), third.look(LEADS, view, 5));
+        assertEquals(Optional.of("a"), third.look(LEADS, view));
     }
 
     @Test
@@ -105,7 +105,7 @@ class PreferredLeaderTest {
     /** The number of looks until a leader hands over, 0 if it does not. */
     private static int looks(PreferredLeader preference) {
         return IntStream.rangeClosed(1, PEACE_LOOKS)
-                .filter(look -> preference.look(LEADS, ClusterView.EMPTY, 4).isPresent())
+                .filter(look -> preference.look(LEADS, ClusterView.EMPTY).isPresent())
                 .findFirst()
                 .orElse(0);
     }

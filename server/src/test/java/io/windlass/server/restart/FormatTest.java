@@ -70,7 +70,7 @@ class FormatTest {
     @Test
     void olderDataDecidesNothingButTheRaise() {
         machine.withoutOtherPartitions().boot();
-        submit(FormatFeature.ONLY, new RaiseFormat(3));
+        submit(FormatFeature.ONLY, new RaiseFormat(FormatFeature.OLDEST_WRITTEN - 1));
         String detail = assertInstanceOf(Unavailable.class, putWebhook()).detail();
         assertTrue(detail.endsWith("start all nodes on this version"), detail);
 

@@ -69,8 +69,8 @@ class PlainDataTest {
     private static final Set<Class<?>> NODE_PARTS =
             Set.of(Feature.class, Endpoint.class, Page.class, RespCommand.class, Unpacker.class);
 
-    /** The last number that 0.4.0 has. */
-    private static final int LAST_RELEASED = 1202;
+    /** The last number that 0.5.0 has. */
+    private static final int LAST_RELEASED = 1371;
 
     private static final Pattern OUTSIDE =
             Pattern.compile("java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
@@ -127,11 +127,11 @@ class PlainDataTest {
     @Test
     void aReleasedRecordGainsComponentsOnlyAtItsEndAndForTheNextFormat() {
         record Released(long id) {}
-        record Grown(long id, @Since(5) String note) {}
-        record Unmarked(long id, @Since(5) String note, int size) {}
-        record Backdated(long id, @Since(4) String note) {}
-        record Inserted(@Since(5) String note, long id) {}
-        record Withheld(@Since(5) long id) {}
+        record Grown(long id, @Since(6) String note) {}
+        record Unmarked(long id, @Since(6) String note, int size) {}
+        record Backdated(long id, @Since(5) String note) {}
+        record Inserted(@Since(6) String note, long id) {}
+        record Withheld(@Since(6) long id) {}
         String name = Released.class.getName();
         String line = new RelayedRegistry(List.of("1\t" + name), Stream.of(Released.class))
                 .text()

@@ -1,7 +1,6 @@
 package io.windlass.edge.node.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonObject;
@@ -12,6 +11,7 @@ import io.windlass.edge.request.SingleRequests;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
@@ -49,21 +49,16 @@ class PackedRequestsTest {
 
     @Test
     void everyNodeAnswersAsTheGeneralReaderOfTheLeaderDoes() throws Exception {
-        String expected = answers("a", 5, UNPACKED);
+        String expected = answers("a", UNPACKED);
 
-        assertEquals(expected, answers("a", 5, ""));
-        assertEquals(expected, answers("b", 5, ""));
-        assertEquals(expected, answers("b", 4, ""));
+        assertEquals(expected, answers("a", ""));
+        assertEquals(expected, answers("b", ""));
     }
 
     @Test
-    void theLeaderRendersNoSuccessOnceEveryNodeReadsPackedItems() throws Exception {
-        try (JoinedCluster cluster = start(4)) {
+    void theLeaderRendersNoSuccessOfPackedItems() throws Exception {
+        try (JoinedCluster cluster = start()) {
             Client follower = cluster.node("b").client();
-            follower.post(TRANSFERS, Bodies.transfer(ANN, BOB, "1.00", "t")).expect(200);
-            assertFalse(cluster.peers.forms.contains(RequestHeader.Form.ITEMS));
-
-            cluster.node("b").service.format().reached(5);
 
             for (String payee : List.of(BOB, FAR)) {
                 follower.post(TRANSFERS, Bodies.transfer(ANN, payee, "1.00", payee))
@@ -76,7 +71,7 @@ class PackedRequestsTest {
     @Test
     void aStuckPartitionHoldsUpOnlyTheRequestsOfATurnThatNeedIt() throws Exception {
         for (String node : List.of("a", "b")) {
-            try (JoinedCluster cluster = start(5)) {
+            try (JoinedCluster cluster = start()) {
                 cluster.group(2).stick();
                 String local = Bodies.transfer(BOB, ANN, "1.00", "local");
                 String crossing = Bodies.transfer(ANN, FAR, "90.00", "crossing");
@@ -106,7 +101,7 @@ class PackedRequestsTest {
 
     @Test
     void aTransferToAStuckPartitionIsPendingOnEveryNode() throws Exception {
-        try (JoinedCluster cluster = start(5, TimeUnit.SECONDS.toNanos(4))) {
+        try (JoinedCluster cluster = start(TimeUnit.SECONDS.toNanos(4))) {
             cluster.group(2).stick();
 
             List<CompletableFuture<Got>> answers = Stream.of("a", "b")
@@ -139,9 +134,9 @@ class PackedRequestsTest {
                 .orElseThrow();
     }
 
-    private String answers(String node, int format, String option) throws Exception {
+    private String answers(String node, String option) throws Exception {
         List<Got> answers = new ArrayList<>();
-        try (JoinedCluster cluster = start(format)) {
+        try (JoinedCluster cluster = start()) {
             Client http = cluster.node(node).client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             for (String body : bodies(option, 1)) {
@@ -179,16 +174,16 @@ class PackedRequestsTest {
         return bodies.stream().map(body -> "{" + option + body.substring(1)).toList();
     }
 
-    /** The nodes forward as in {@code format}, and no command times out. */
-    private JoinedCluster start(int format) throws Exception {
-        return start(format, TimeUnit.HOURS.toNanos(1));
+    /** No command times out. */
+    private JoinedCluster start() throws Exception {
+        return start(TimeUnit.HOURS.toNanos(1));
     }
 
-    private JoinedCluster start(int format, long waitNanos) throws Exception {
+    private JoinedCluster start(long waitNanos) throws Exception {
         JoinedCluster cluster = new JoinedCluster(Files.createTempDirectory(directory, ""), 2, waitNanos);
         cluster.node("a").raiseFormat(1);
         cluster.node("a").raiseFormat(2);
-        List.of("a", "b").forEach(node -> cluster.node(node).service.format().reached(format));
+        List.of("a", "b").forEach(node -> cluster.node(node).service.format().reached(FormatFeature.NEWEST));
         Client http = cluster.node("a").client();
         for (String id : List.of(ANN, BOB, FAR)) {
             http.put("/v1/accounts/" + id, "{\"currency\":\"USD\",\"overdraft_limit\":\"99\"}")

@@ -83,10 +83,7 @@ final class Door<S> {
         }
         Endpoint<S> endpoint = endpoints.get(call.endpoint());
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
-        if (call.is(Call.GROUP)) {
-            // The model has no shares and no references, for which format 5 first reads the captured holds.
-            request = ((ReadRequest) request).inFormat(4);
-        }
+
         if (endpoint.verb() instanceof Verb.Submit<S>
                 || call.is(Call.GROUP)
                 || call.endpoint().startsWith("POST /v1/accounts/")) {
@@ -116,12 +113,19 @@ final class Door<S> {
         }
     }
 
-    /** The plan of a group or of a change of an account has one step, unless it has a precondition. */
+    /**
+     * The plan of a group or of a change of an account submits once, unless it has a precondition. A group first reads
+     * its holds, and finds none here: the model has no shares and no references, which are all that they decide.
+     */
     private Verb.Intent<S> intent(Verb<S> verb, Request request, Call call) {
-        return verb instanceof Verb.Run<S> planned
-                ? Plans.intent(good(planned.reader().read(request), call).begin(lives.size()))
-                        .orElseThrow()
-                : good(((Verb.Submit<S>) verb).reader().read(request), call);
+        if (!(verb instanceof Verb.Run<S> planned)) {
+            return good(((Verb.Submit<S>) verb).reader().read(request), call);
+        }
+        Plan.Step<S, Answer> step = good(planned.reader().read(request), call).begin(lives.size());
+        while (call.is(Call.GROUP) && Plans.intent(step).isEmpty()) {
+            step = ((Plan.Pending<S, Answer>) step).next().apply(Plan.OK);
+        }
+        return Plans.intent(step).orElseThrow();
     }
 
     void run(Plan<S> plan, Consumer<Reply> onReply) {

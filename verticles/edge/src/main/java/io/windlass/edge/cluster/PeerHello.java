@@ -28,7 +28,7 @@ record PeerHello(
     /** The only version so far. */
     static final int VERSION = 1;
 
-    /** The format of 0.4.0, the oldest release that this one works with. */
+    /** The format of 0.5.0, the oldest release that this one works with. */
     static final int FORMAT_MIN = FormatFeature.OLDEST_WRITTEN;
 
     /** The longest payload: three names of 255 characters. */

@@ -84,7 +84,7 @@ final class PeerRoster {
         if (hello.format() < PeerHello.FORMAT_MIN) {
             // Such a node accepts the connection of this one, which must not be used either.
             Optional.ofNullable(known).ifPresent(peer -> peer.heard(hello));
-            return Optional.of("node " + hello.from() + " runs a release before 0.4.0: upgrade all nodes to 0.4.0"
+            return Optional.of("node " + hello.from() + " runs a release before 0.5.0: upgrade all nodes to 0.5.0"
                     + " and POST /v1/cluster/format first, or stop all nodes and start them on the new release");
         }
         return (known == null ? refusalOfGuest(hello) : refusalOfTwin(known, hello))

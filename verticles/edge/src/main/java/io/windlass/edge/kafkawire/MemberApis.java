@@ -9,7 +9,6 @@ import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,11 +55,8 @@ record MemberApis<S>(Desk<S> desk) {
                         .toList());
         // Older clients cannot be asked to come back with an id.
         boolean needsId = isNew && asked.groupInstanceId() == null && call.version() >= 4;
-        Optional<Verb.Intent<S>> reservation = needsId ? desk.broker().reserve(joining) : Optional.empty();
-        return reservation
-                .map(intent -> reserve(intent, id))
-                .orElseGet(() -> enter(call, joining))
-                .recover(WireErrors.answering(new JoinGroupResponseData().setMemberId(id)::setErrorCode));
+        Future<ApiMessage> answer = needsId ? reserve(desk.broker().reserve(joining), id) : enter(call, joining);
+        return answer.recover(WireErrors.answering(new JoinGroupResponseData().setMemberId(id)::setErrorCode));
     }
 
     private Future<ApiMessage> reserve(Verb.Intent<S> reservation, String id) {

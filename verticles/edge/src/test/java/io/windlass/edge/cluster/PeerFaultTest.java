@@ -75,7 +75,7 @@ class PeerFaultTest {
     }
 
     @Test
-    void aReleaseBeforeFormat4IsToldWhatToDoAndGetsNoMessages() throws IOException {
+    void aReleaseBeforeFormat5IsToldWhatToDoAndGetsNoMessages() throws IOException {
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         Logger logger = (Logger) LoggerFactory.getLogger(PeerVerticle.class);
         PeerNetwork a = cluster.start("a");
@@ -89,11 +89,11 @@ class PeerFaultTest {
 
             assertEquals(
                     FrameKind.REFUSED,
-                    old.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", 3, ""))
+                    old.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", 4, ""))
                             .next());
 
             assertFalse(a.isReachable("b"));
-            Await.until(() -> List.copyOf(log.list).toString().contains("upgrade all nodes to 0.4.0"));
+            Await.until(() -> List.copyOf(log.list).toString().contains("upgrade all nodes to 0.5.0"));
         } finally {
             logger.detachAppender(log);
         }

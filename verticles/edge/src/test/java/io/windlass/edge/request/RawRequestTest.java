@@ -5,29 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.partition.Freshness;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An endpoint that has gained a field is still relayed to and from 0.4.0. */
+/** An endpoint that has gained a field is still relayed to and from the previous release. */
 class RawRequestTest {
     private static final Principal CALLER = Principal.unrestricted(Principal.Kind.NODE, 0);
 
-    /** In 0.4.0 its only field is account_id. */
     private static final Endpoint<Void> GROWN =
             new Endpoint<>(102, Endpoint.Method.GET, "/", Endpoint.Scope.READ, "", List.of(), Optional.empty(), null);
 
     private static final List<String> NAMES = List.of("added", "account_id", "consistency");
-
-    @Test
-    void valuesByPositionGetTheReleasedNames() {
-        List<Object> values = Arrays.asList("ann", "strong", null);
-        assertEquals(
-                new RawRequest(GROWN, CALLER, List.of("account_id", "consistency", Freshness.SEEN.name()), values),
-                new EndpointOrigin(GROWN, CALLER, values).named());
-    }
 
     @Test
     void aRequestWithTheNewFieldKeepsItAndANodeThatLacksItRefuses() {

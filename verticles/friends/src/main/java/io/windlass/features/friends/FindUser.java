@@ -33,7 +33,7 @@ record FindUser(UserId id) implements Question<Friends> {
         if (reader.equals(id.userId())) {
             return Read.good(new Verb.Inquiry<>(id.route(), this));
         }
-        return request.writes(5) ? Read.good(nameFor(reader)) : new Read.Bad<>(NO_FRIEND);
+        return Read.good(nameFor(reader));
     }
 
     /** Asks the partition that decides the friendship, so that a block holds at once. */

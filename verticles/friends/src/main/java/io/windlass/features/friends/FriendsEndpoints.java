@@ -64,13 +64,12 @@ final class FriendsEndpoints {
                             FindFriend.class,
                             form -> new Verb.Submit<Friends>(
                                     RecordEndpoint.result(FindFriend.class),
-                                    request -> form.read(request)
-                                            .intent(request.writes(5) ? Unfriend.RemoveFriend::new : Unfriend::new))),
+                                    request -> form.read(request).intent(Unfriend.RemoveFriend::new))),
             RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
                     .reads(
                             ListFriends.class,
                             RecordEndpoint.result(ListFriends.Page.class),
-                            (list, request) -> Read.good(list.asking(request))),
+                            (list, request) -> Read.good(list.plan())),
             Preconditions.withIfMatch(RecordEndpoint.delete(
                             411, USER, Endpoint.Scope.WRITE, "Deletes a user's profile, friendships and locations")
                     .runs(

@@ -5,9 +5,6 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.features.friends.state.UserProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -61,14 +58,8 @@ record ListFriends(
         }
     }
 
-    /** Nodes of format 4 lack the lookups, so the list has no names during an upgrade. */
-    Verb.Asking<Friends> asking(Request request) {
-        if (!request.writes(5)) {
-            return new Verb.Inquiry<Friends>(
-                    user.route(),
-                    (committed, now) -> new Finding.Found<>(read(committed, now).with(List.of())));
-        }
-        return (Plan<Friends>) partitions -> Plan.read(user.route(), this).then(page -> named(page, partitions));
+    Plan<Friends> plan() {
+        return partitions -> Plan.read(user.route(), this).then(page -> named(page, partitions));
     }
 
     private Plan.Step<Friends, Answer> named(Listed page, int partitions) {

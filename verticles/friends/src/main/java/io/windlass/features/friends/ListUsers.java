@@ -46,7 +46,7 @@ record ListUsers(
     private record Matches(List<UserProfile> users, Optional<String> reached) {}
 
     private record FindMatches(ListUsers list, String search) implements RowLookup<Friends, Matches> {
-        private static final int FORMAT = 5;
+
         private static final int LOOKED_AT = 1_000;
 
         @Override
@@ -74,7 +74,7 @@ record ListUsers(
 
     private Plan<Friends> plan(Request request) {
         String search = ListSearch.text(request);
-        if (search.isEmpty() || !request.writes(FindMatches.FORMAT)) {
+        if (search.isEmpty()) {
             return this;
         }
         return partitions -> Plan.readAll(partitions, new FindMatches(this, search))

@@ -91,9 +91,7 @@ final class LocationEndpoints {
         LiveDesk live = (LiveDesk) desk;
         String user = request.get(FriendsFields.WHO);
         LiveSession session = live.open(request.tenant(), user, metres(request), client);
-        if (request.writes(5)) {
-            live.watchInvitations(session);
-        }
+        live.watchInvitations(session);
         return new LiveConversation(
                 live, session, request.principal().may(FriendsFeature.NAME, Endpoint.Scope.WRITE, user));
     }

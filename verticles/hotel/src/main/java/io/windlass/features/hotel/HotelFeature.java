@@ -10,7 +10,6 @@ import io.windlass.features.hotel.billing.BillEvent;
 import io.windlass.features.hotel.billing.DraftForUser;
 import io.windlass.features.hotel.billing.PaymentUpdate;
 import io.windlass.features.hotel.billing.PaymentUpdated;
-import io.windlass.features.hotel.legacy.AmendStay;
 import io.windlass.features.hotel.legacy.OlderCommand;
 import io.windlass.features.hotel.legacy.OlderEvent;
 import io.windlass.features.hotel.legacy.ReleasedStays;
@@ -183,7 +182,7 @@ public final class HotelFeature
                         HotelEndpoints.ALL,
                         CatalogueEndpoints.ALL,
                         ReservationEndpoints.all(payments, new UnownedDrafts(paysUnowned)::pay),
-                        StayEndpoints.all(payments, AmendStay::of))
+                        StayEndpoints.all(payments))
                 .flatMap(List::stream)
                 .toList();
     }

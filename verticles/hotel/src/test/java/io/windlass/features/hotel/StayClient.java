@@ -1,8 +1,11 @@
 package io.windlass.features.hotel;
 
+import io.windlass.features.hotel.billing.ChangeStay;
+import io.windlass.features.hotel.legacy.AmendStay;
 import io.windlass.features.hotel.legacy.Format3Rule;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -16,6 +19,7 @@ import io.windlass.kernel.feature.contract.Conformance;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.Command;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +82,26 @@ final class StayClient {
         }
         Request request = ((ReadRequest) good(ReadRequest.read(0, currencies, served.endpoint.fields(), raw)))
                 .with((caller, route, id, cursor, onAnswer) -> {
+                    // Before format 5, the edge asked for no seller, so a stay that an account paid had no commission.
+                    if (node.format < 5 && route.startsWith("GET /v1/sellers/{}")) {
+                        onAnswer.accept(Answer.rejected(PaymentRejection.SELLER_NOT_FOUND), Map.of());
+                        return;
+                    }
                     Answer answer = id.isEmpty()
                             ? call(route.replaceFirst("\\?.*", ""))
                             : call(route.replace("{}", "{seller_id}"), id);
                     onAnswer.accept(answer, answer instanceof Answer.Accepted ? Inn.members(answer) : Map.of());
-                })
-                .inFormat(node.format);
+                });
         return Conformance.checked(served.endpoint, serve(node.hosts.get(served.host), served.endpoint, request));
+    }
+
+    /** The command that the edge made of a request in the format of the node. */
+    @SuppressWarnings("unchecked")
+    private <S> Command<S> inFormatOfNode(Command<S> command) {
+        if (node.format == 3) {
+            return Format3Rule.of(command);
+        }
+        return node.format == 4 && command instanceof ChangeStay change ? (Command<S>) AmendStay.of(change) : command;
     }
 
     private static <S> SharedTable shared(StayPartition.Hosted<S> wallet) {
@@ -97,7 +114,7 @@ final class StayClient {
         Function<Verb.Inquiry<S>, Answer> ask =
                 one -> host.answer(host.read(rows -> one.question().ask(rows, node.moment(0))));
         Function<Verb.Intent<S>, Answer> submit = intent -> {
-            Answer answer = host.submit(node.format == 3 ? Format3Rule.of(intent.command()) : intent.command());
+            Answer answer = host.submit(inFormatOfNode(intent.command()));
             node.carry();
             return answer;
         };

@@ -20,10 +20,10 @@ public final class FormatFeature implements SplittableFeature<Formats> {
     public static final FormatFeature ONLY = new FormatFeature();
 
     /** The newest format that this build reads. */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     /** The oldest format that this build writes. Rules may use all of it without a check. */
-    public static final int OLDEST_WRITTEN = 4;
+    public static final int OLDEST_WRITTEN = 5;
 
     /** The answer to a command whose events some nodes may not be able to read yet. */
     public static final Unavailable TOO_NEW = new Unavailable(

@@ -6,8 +6,6 @@ import java.util.function.IntConsumer;
 
 /** Carries {@link PackedItems} to the node that decides them, and their outcomes back, without rendering a success. */
 public interface ItemCodec {
-    /** The first format in which every node reads them. */
-    int FORMAT = 5;
 
     ItemOutcomes outcomes();
 

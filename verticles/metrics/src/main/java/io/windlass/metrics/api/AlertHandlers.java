@@ -154,7 +154,8 @@ public final class AlertHandlers {
         ApiHandler.Call here = new AlertCall(call, path.path().startsWith("/api/"));
         ApiHandler.Call own =
                 path.path().endsWith("/backtest") ? forwarder.byHolder("backtest", shared.workers(), here) : here;
-        ApiHandler.Call led = !hasBody && EVALUATED.matcher(path.path()).matches() ? byLeader(path.path(), own) : own;
+        ApiHandler.Call led =
+                !hasBody && EVALUATED.matcher(path.path()).matches() ? forwarder.byLeader(path.path(), own) : own;
         int bytes = path.path().equals("/api/v2/alerts") ? ALERTS_BYTES : BODY_BYTES;
         ApiHandler handler = new ApiHandler(shared, scope, hasBody ? bytes : 0, led);
         if (DEFINITION.matcher(path.path()).matches()) {
@@ -164,11 +165,5 @@ public final class AlertHandlers {
                     : handler.guardedBy(entries, readers.get(path.path()));
         }
         all.add(handler.at(hasBody ? path.takes(DescribedPath.JSON) : path));
-    }
-
-    /** A leader of 0.4.0 answers only for the rules, and lets other calls time out. */
-    private ApiHandler.Call byLeader(String path, ApiHandler.Call own) {
-        ApiHandler.Call led = forwarder.byLeader(path, own);
-        return path.endsWith("/rules") ? led : asked -> (forwarder.nodes.api().lacks(5) ? own : led).answer(asked);
     }
 }

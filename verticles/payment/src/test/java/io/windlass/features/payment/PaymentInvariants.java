@@ -19,9 +19,9 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.RecentSums;
 import io.windlass.kernel.record.archive.GroupIndex;
+import io.windlass.kernel.results.EventWithResults;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,7 +147,7 @@ final class PaymentInvariants {
                 "a payout has missed a dispute");
         boolean isClaimed = state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()
                 > state.payouts.find(id).orElseThrow().sequence();
-        boolean isReleasedRule = node.isUpgrading || node.format < FormatFeature.NEWEST;
+        boolean isReleasedRule = node.isUpgrading || node.format < EventWithResults.FORMAT;
         assertTrue((isReleasedRule && !isClaimed) || seller.payable() >= 0, "a seller gets money that is gone");
     }
 

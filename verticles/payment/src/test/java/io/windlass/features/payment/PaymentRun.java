@@ -31,6 +31,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.results.EventWithResults;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class PaymentRun {
         isStripe = seed % 2 == 0;
         node = new MoneyPartition(Shop.newFeature(Shop.STRIPE, Optional.empty(), kept));
         node.isUpgrading = seed % 5 == 0;
-        node.format = seed % 5 == 1 ? FormatFeature.OLDEST_WRITTEN : FormatFeature.NEWEST;
+        node.format = seed % 5 == 1 ? EventWithResults.FORMAT - 1 : FormatFeature.NEWEST;
         stripe = new StripeModel(random.split());
         invariants = new PaymentInvariants(node, stripe);
     }

@@ -27,8 +27,7 @@ record NewBusiness(
 
     static Read<Verb.Intent<Businesses>> read(Request request) {
         NewBusiness made = REQUEST.read(request);
-        Optional<String> adder =
-                request.principal().user().filter(any -> made.businessId.isEmpty() && request.writes(5));
+        Optional<String> adder = request.principal().user().filter(any -> made.businessId.isEmpty());
         String id = made.businessId.or(() -> adder.map(made::idFor)).orElseGet(() -> made.derivedId(""));
         return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile, made.derived)
                 .command()

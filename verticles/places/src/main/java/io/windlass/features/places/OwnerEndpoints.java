@@ -61,8 +61,7 @@ final class OwnerEndpoints {
                             EndUser.PATH + "/erase-businesses",
                             Endpoint.Scope.WRITE,
                             "Removes the businesses that a user has added, and disowns the others"),
-                    (user, request) ->
-                            partitions -> request.writes(5) ? erase(user, partitions) : disown(user, partitions)));
+                    (user, request) -> partitions -> erase(user, partitions)));
 
     private OwnerEndpoints() {}
 

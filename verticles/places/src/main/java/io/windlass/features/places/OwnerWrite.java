@@ -25,7 +25,7 @@ record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
         }
         OwnerWrite write = new OwnerWrite(new EndUser(request.tenant(), user.get()), command.id(), tags);
         if (command instanceof BusinessCommand.RemoveBusiness) {
-            return request.writes(5) ? Read.good(write.remove()) : new Read.Bad<>(OwnerCommand.NOT_ALLOWED);
+            return Read.good(write.remove());
         }
         return Read.good(write.routed(write.edit(command)));
     }

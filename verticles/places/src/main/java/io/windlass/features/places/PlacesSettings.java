@@ -54,9 +54,8 @@ record PlacesSettings(
                                 (show, request) -> Read.good(new Verb.Inquiry<>(Route.lowest(show.tenant), show))));
     }
 
-    /** Format 4 refuses the command; a precondition around it would hide its format. */
     private Read<Verb.Intent<Businesses>> intent(Request request) {
-        Optional<String> tags = request.find(Preconditions.IF_MATCH).filter(any -> request.writes(5));
+        Optional<String> tags = request.find(Preconditions.IF_MATCH);
         return Read.good(new Verb.Intent<>(
                 Route.lowest(tenant), BusinessCommand.CONDITIONS.guard(new SetPlacesSettings(this), tags)));
     }

@@ -155,7 +155,6 @@ final class UserEndpoints {
                 user,
                 request.routes()
                         .issuedAheadMillis(user.tenant(), user.userId())
-                        .filter(any -> request.writes(5))
                         .<UserCommand>map(millis -> new UserCommand.SignOutAhead(key(user), millis))
                         .orElseGet(() -> new UserCommand.SignOut(key(user))));
     }

@@ -25,7 +25,7 @@ record NewWebhook(
             return Read.bad(FieldType.INVALID_FIELD, "url", Urls.maskRefusal("url"));
         }
         var put = new WebhooksCommand.PutWebhook(webhook, wish, StandardWebhooks.secret(entropy));
-        boolean setsLimit = maxConcurrency.isPresent() || (request.writes(5) && form.names(request, "max_concurrency"));
+        boolean setsLimit = maxConcurrency.isPresent() || form.names(request, "max_concurrency");
         return Read.good(
                 setsLimit
                         ? new WebhooksCommand.PutLimitedWebhook(put, maxConcurrency.orElse(Webhook.CONCURRENCY_DEFAULT))

@@ -5,8 +5,6 @@ import io.windlass.features.queue.external.RemoteEndpoints;
 import io.windlass.features.queue.http.QueueEndpoints;
 import io.windlass.features.queue.http.QueueGlossary;
 import io.windlass.features.queue.kafka.KafkaBroker;
-import io.windlass.features.queue.legacy.LogSource;
-import io.windlass.features.queue.legacy.SpanRound;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Spreading;
@@ -90,7 +88,7 @@ public final class QueueFeature
         this.unpacker = unpacker;
         this.spread = Spreading.of(spreads, founded);
         this.incarnation = () -> 0;
-        this.endpoints = QueueEndpoints.all(unpacker, spread, pollsAhead, SpanRound.over(new LogSource(unpacker)));
+        this.endpoints = QueueEndpoints.all(unpacker, spread, pollsAhead);
     }
 
     private QueueFeature(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.features.queue.batch.Batches;
+import io.windlass.features.queue.legacy.Format4Member;
 import io.windlass.features.queue.outbox.AtomicSend;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
@@ -116,21 +117,15 @@ class EveryTableTest {
         }
         IntStream.range(0, 40).forEach(i -> send(Map.of("key", "open")));
         poll("jobs");
-        user.queue.partitions().get(0).requestFormat = 4;
-        poll("state");
+        assertInstanceOf(Answer.Accepted.class, user.queue.call(Format4Member.POLL, pollOf("state")));
     }
 
     private void poll(String topic) {
-        call(
-                "POST /v1/groups/{group}/poll",
-                "group",
-                "workers",
-                "member",
-                "m",
-                "topics",
-                List.of(topic),
-                "share",
-                "keys");
+        call("POST /v1/groups/{group}/poll", pollOf(topic));
+    }
+
+    private static Object[] pollOf(String topic) {
+        return new Object[] {"group", "workers", "member", "m", "topics", List.of(topic), "share", "keys"};
     }
 
     private TransactionCoordinator.Transactor fillTransactions() {

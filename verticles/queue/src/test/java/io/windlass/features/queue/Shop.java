@@ -2,7 +2,9 @@ package io.windlass.features.queue;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.http.LiveTopic;
+import io.windlass.features.queue.legacy.Format4Member;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
@@ -85,7 +87,18 @@ public final class Shop {
     /** Polls the topic {@code orders} as a member of the group {@code shipping}. */
     public String poll(String member, Object... how) {
         Object[] all = join(new Object[] {"member", member, "topics", List.of("orders")}, how);
-        return answer("poll", all);
+        return live().requestFormat == 4
+                ? queue.call(Format4Member.POLL, join(new Object[] {"group", "shipping"}, all))
+                : answer("poll", all);
+    }
+
+    /** Removes a member from the group {@code shipping}. */
+    public void leave(String member) {
+        if (live().requestFormat == 4) {
+            Plans.run(Format4Member.leave(new Group.Id(0, "shipping"), member), List.of(live()));
+        } else {
+            answer("leave", "member", member);
+        }
     }
 
     /** Calls one of the requests of the group {@code shipping}. */

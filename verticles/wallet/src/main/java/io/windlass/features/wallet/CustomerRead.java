@@ -19,14 +19,8 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A read of an end user, who finds the account of that name only if it is a customer's.
- *
- * @param mayWait whether all nodes know {@link IsOperatorAccount}
- */
-record CustomerRead(int tenant, String user, Route route, Verb.Asking<Wallets> read, boolean mayWait)
-        implements Plan<Wallets> {
-    private static final int WAITING_FORMAT = 5;
+/** A read of an end user, who finds the account of that name only if it is a customer's. */
+record CustomerRead(int tenant, String user, Route route, Verb.Asking<Wallets> read) implements Plan<Wallets> {
 
     /** Guards those of {@code endpoints} that {@code rules} open to end users. */
     static List<Endpoint<Wallets>> guard(List<Endpoint<Wallets>> endpoints, AccessRules rules) {
@@ -47,8 +41,7 @@ record CustomerRead(int tenant, String user, Route route, Verb.Asking<Wallets> r
                             request.tenant(),
                             user.get(),
                             Catalog.of(request).route(request.tenant(), user.get()),
-                            read,
-                            request.writes(WAITING_FORMAT))));
+                            read)));
         });
     }
 
@@ -69,7 +62,7 @@ record CustomerRead(int tenant, String user, Route route, Verb.Asking<Wallets> r
 
     /** A user may ask for events before its account is opened. It gets none until the account's kind is known. */
     private Step<Wallets, Answer> withoutAccount(Answer refusal, int partitions) {
-        if (!mayWait || !(refusal instanceof Rejected) || !(read instanceof EventPage events)) {
+        if (!(refusal instanceof Rejected) || !(read instanceof EventPage events)) {
             return Plan.refuse(refusal);
         }
         return Plan.read(route, new IsOperatorAccount(tenant, user))

@@ -27,7 +27,7 @@ class CustomerReadTest {
         EventCursor start = new EventCursor(EventCut.BEGINNING, Optional.empty());
         EventPage page = new EventPage(0, start, 10, EventSelection.BUSINESS.form(Optional.of("ann")));
 
-        Answer answer = live.ask(new CustomerRead(0, "ann", Route.of(0, "ann"), page, /* mayWait= */ true));
+        Answer answer = live.ask(new CustomerRead(0, "ann", Route.of(0, "ann"), page));
 
         String text = JsonText.of(Conformance.checked(events, answer));
         assertTrue(text.contains("1:0") && text.contains("waiting"), text);

@@ -220,30 +220,17 @@ class MarketplaceTest {
         has(split("c", "5.00", free, price, leg("nobody", "percent", "1")), "destination-not-found", "'leg':2");
     }
 
-    @Test
-    void format4RefusesToRenumberSeveralLegs() {
-        wallet = new PartitionedWallet(1).funded();
-        wallet.useFormat(4);
-        Object free = leg("bank", "percent", "0");
-        Object price = leg(SELLER, "rest", true);
-        Object postage = leg(FEES, "amount", "1.00");
-
-        has(split("g", "5.00", free, price, postage), "invalid-field legs");
-        has(split("g", "5.00", price, postage, free), "SUCCEEDED");
-    }
-
     @ParameterizedTest
     @CsvSource({"1, transfer", "4, transfer", "1, capture", "4, capture"})
     void aGroupOfFormat4KeepsItsAnswerAndItsStoredIndexes(int partitions, String op) {
         wallet = new PartitionedWallet(partitions).funded();
-        wallet.useFormat(4);
         wallet.hold("h", BUYER, "", "5.00");
         Object price = op.equals("transfer")
                 ? leg(SELLER, "rest", true)
                 : Map.of("op", op, "hold_id", "h", "from_account", BUYER, "to_account", SELLER, "rest", true);
         Object[] legs = {leg(FEES, "percent", "10"), leg("bank", "percent", "0"), price};
-        String first = split("g", "5.00", legs);
-        wallet.useFormat(5);
+        // Format 4 stored the legs that got something in a row.
+        String first = split("g", "5.00", legs[0], price);
 
         assertEquals(first, split("g", "5.00", legs));
         has(reverse("r", "leg", 1L), "SUCCEEDED");

@@ -8,12 +8,20 @@ import static io.windlass.features.wallet.holds.LegSamples.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.windlass.kernel.feature.contract.JsonText;
-import io.windlass.kernel.format.FormatFeature;
+import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -75,11 +83,10 @@ class OrderStoryTest {
     @ValueSource(ints = {1, 4})
     void requestsOfFormat4KeepTheirAnswersAndCountInTheStory(int partitions) {
         wallet = new PartitionedWallet(partitions).funded();
-        wallet.useFormat(4);
+        wallet.sendAs(OrderStoryTest::inFormat4);
         String placed = ended(this::placeInAGroup);
         String refunded = refund("g", "r", "amount", "0.40");
-        assertEquals(JsonText.of(FormatFeature.TOO_NEW), wallet.hold("new", BUYER, FEES, "1.00", "reference", "o"));
-        wallet.useFormat(5);
+        wallet.sendAs(UnaryOperator.identity());
 
         assertEquals(placed, placeInAGroup());
         assertEquals(refunded, refund("g", "r", "amount", "0.40"));
@@ -102,6 +109,27 @@ class OrderStoryTest {
         has(wallet.finish("g", order, capture("plain", BUYER)), "SUCCEEDED");
         assertEquals(List.of("new CAPTURED 0.00", "old VOIDED 0.00"), holds());
         assertEquals(List.of("g 1.00 0.00", "g 3.00 0.00"), payments());
+    }
+
+    /** Format 4 gave no reference to the holds of a group, or to a refund. */
+    private static Command<Wallets> inFormat4(Command<Wallets> command) {
+        if (command instanceof HoldGroup group) {
+            List<HoldLeg> legs = group.legs().stream()
+                    .map(leg -> leg.op() == HoldLeg.Op.HOLD ? leg.with(Note.NONE) : leg)
+                    .toList();
+            return new HoldGroup(group.id(), group.tenant(), legs, group.isAwaited());
+        }
+        if (command instanceof TransferAcross across) {
+            return new TransferAcross(unreferenced(across.transfer()), across.partition(), across.isAwaited());
+        }
+        return command instanceof NotedTransfer noted ? new NotedTransfer(unreferenced(noted.transfer())) : command;
+    }
+
+    private static Transfer unreferenced(Transfer refund) {
+        Note note = refund.note();
+        var details = note.details().map(one -> new Note.Details(one.valueDate(), one.holdId(), Optional.empty()));
+        return refund.with(
+                new Note(note.description(), note.metadata(), note.original(), details, note.marks(), note.own()));
     }
 
     private String placeInAGroup() {

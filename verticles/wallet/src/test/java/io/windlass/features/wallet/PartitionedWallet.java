@@ -37,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** A wallet in four partitions whose messages move when a test says so. */
@@ -51,7 +52,7 @@ public final class PartitionedWallet {
     private CalledGroup<Wallets> group;
     private int partitions;
     private int first = 1;
-    private int format = FormatFeature.NEWEST;
+    private UnaryOperator<Command<Wallets>> sent = UnaryOperator.identity();
     private boolean writesDetails = true;
     private Optional<SharedTable> oldCatalog = Optional.empty();
 
@@ -80,9 +81,9 @@ public final class PartitionedWallet {
         return this;
     }
 
-    /** Sets the format that the edge sees in use. */
-    void useFormat(int inUse) {
-        format = inUse;
+    /** Turns the commands of further requests into those that an earlier release made of them. */
+    void sendAs(UnaryOperator<Command<Wallets>> older) {
+        sent = older;
     }
 
     /** The id of the customer in a partition, from 1. */
@@ -200,7 +201,7 @@ public final class PartitionedWallet {
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
         Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
-        return Conformance.checked(found, serve(found, ((ReadRequest) request).inFormat(format)));
+        return Conformance.checked(found, serve(found, request));
     }
 
     private Answer serve(Endpoint<Wallets> found, Request request) {
@@ -231,7 +232,7 @@ public final class PartitionedWallet {
         if (intent.spread().isEmpty()
                 || (partitions == 1 && !intent.command().isAlwaysPlanned())
                 || !(isOfAccount || writesDetails)) {
-            return submit(partition, intent.command());
+            return submit(partition, sent.apply(intent.command()));
         }
         return Plans.run(intent.spread().get().apply(first).begin(partitions), group, routed -> {
             Answer answer =

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /**
  * The packed commands that one partition decides. Binary frames are forwarded as raw bytes, and items by their {@link
- * ItemCodec}. Without one, or while a node may be too old for it, they travel as encoded command objects.
+ * ItemCodec}. Without one, they travel as encoded command objects.
  */
 final class OpenPacked<S> implements OpenCommands {
     private static final int HEADING_BYTES = 64;
@@ -30,7 +30,7 @@ final class OpenPacked<S> implements OpenCommands {
 
     private final Feature<S> feature;
     private final Codecs codecs;
-    private final ClusterFormat format;
+
     private final PackedCommands<S> packed;
     private int[] places;
 
@@ -41,7 +41,6 @@ final class OpenPacked<S> implements OpenCommands {
     OpenPacked(Feature<S> feature, Forwarding forwarding, PackedCommands<S> packed, int[] places) {
         this.feature = feature;
         this.codecs = forwarding.codecs();
-        this.format = forwarding.format();
         this.packed = packed;
         this.places = places;
     }
@@ -72,7 +71,7 @@ final class OpenPacked<S> implements OpenCommands {
             return List.of(sink.toBytes(), frame.commands());
         }
         Sink sink = new Sink(HEADING_BYTES + places.length * USUAL_ITEM_BYTES);
-        sent = format.inUse() >= ItemCodec.FORMAT ? ((PackedItems<S>) packed).codec(places) : Optional.empty();
+        sent = ((PackedItems<S>) packed).codec(places);
         if (sent.isPresent()) {
             new RequestHeader(RequestHeader.Form.ITEMS, partition, feature.name()).write(sink);
             sent.get().writeItems(sink);

@@ -80,12 +80,12 @@ class ValueCodecTest {
         record Grown(
                 long id,
                 @Since(2) String name,
-                @Since(5) int size,
-                @Since(5) Optional<Double> share) {}
+                @Since(6) int size,
+                @Since(6) Optional<Double> share) {}
         Grown grown = new Grown(1, "a", 2, Optional.of(0.5));
 
-        assertEquals(new Grown(1, "a", 0, Optional.empty()), relayed(grown, 4));
-        assertEquals(grown, relayed(grown, 5));
+        assertEquals(new Grown(1, "a", 0, Optional.empty()), relayed(grown, 5));
+        assertEquals(grown, relayed(grown, 6));
     }
 
     private Object relayed(Record value, int format) {

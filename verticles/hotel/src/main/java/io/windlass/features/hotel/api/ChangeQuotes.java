@@ -14,7 +14,6 @@ import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.Property;
@@ -34,7 +33,7 @@ final class ChangeQuotes {
                     Simulating.class,
                     Quote.class,
                     (asked, request) -> (committed, now) -> new Finding.Found<>(
-                            quote(committed, asked, request, Math.max(now.timeNanos(), request.timeNanos()))));
+                            quote(committed, asked, Math.max(now.timeNanos(), request.timeNanos()))));
 
     /** A request to price a change. */
     private record Simulating(
@@ -71,7 +70,7 @@ final class ChangeQuotes {
 
     private ChangeQuotes() {}
 
-    private static Answer quote(Hotels committed, Simulating asked, Request request, long nowNanos) {
+    private static Answer quote(Hotels committed, Simulating asked, long nowNanos) {
         boolean isHotel = asked.by.equals(Optional.of("hotel"));
         Read<Optional<OwnPrice>> price = Senders.byHotel(isHotel, asked.price);
         if (price instanceof Read.Bad<Optional<OwnPrice>> bad) {
@@ -83,7 +82,7 @@ final class ChangeQuotes {
         }
         Bill bill = committed.bill(now.get());
 
-        StayRules rules = request.writes(5) ? committed.rules() : committed.older.rules();
+        StayRules rules = committed.rules();
         Rebooking rebooking = new Rebooking(committed, rules, now.get(), asked.wish, price.orElseThrow(), nowNanos);
         Optional<Answer> refusal = rebooking.refusal();
         if (refusal.isPresent()) {

@@ -108,7 +108,7 @@ final class Checkouts {
 
     /** Gives the stay the fee of the hotel's seller before an account pays. A hotel that is no seller has none. */
     static Plan<Hotels> withCommission(Reservation.Id id, Optional<String> account, Request request, Plan<Hotels> pay) {
-        if (account.isEmpty() || !request.writes(5) || !id.reservationId().matches("[\\w.-]{1,64}:.*")) {
+        if (account.isEmpty() || !id.reservationId().matches("[\\w.-]{1,64}:.*")) {
             return pay;
         }
         Principal node = Principal.unrestricted(Principal.Kind.NODE, id.tenant());

@@ -25,10 +25,8 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
-import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The endpoints that change a reservation, follow its stay, and repeat its refunds. */
 public final class StayEndpoints {
@@ -48,9 +46,8 @@ public final class StayEndpoints {
 
     private StayEndpoints() {}
 
-    /** All endpoints, with card payments at the provider of {@code payments}; {@code inFormat4} converts a change. */
-    public static List<Endpoint<Hotels>> all(
-            PaymentSettings payments, Function<ChangeStay, Command<Hotels>> inFormat4) {
+    /** All endpoints, with card payments at the provider of {@code payments}. */
+    public static List<Endpoint<Hotels>> all(PaymentSettings payments) {
         List<Answer.Success> successes = List.of(Answer.Success.DONE, Answer.Success.PENDING);
         return List.of(
                 new Endpoint<>(
@@ -64,7 +61,7 @@ public final class StayEndpoints {
                         new Verb.Run<>(
                                 RecordEndpoint.result(HotelDocuments.ChangedStay.class),
                                 successes,
-                                request -> change(request, payments, inFormat4))),
+                                request -> change(request, payments))),
                 ChangeQuotes.ENDPOINT,
                 RecordEndpoint.post(651, PATH + "/end-debt", Endpoint.Scope.OPERATE, "Waives the guest's debt")
                         .submits(BillCommand.WaiveDebt.class, Booking.class),
@@ -108,8 +105,7 @@ public final class StayEndpoints {
                 : attend;
     }
 
-    private static Read<Plan<Hotels>> change(
-            Request request, PaymentSettings payments, Function<ChangeStay, Command<Hotels>> inFormat4) {
+    private static Read<Plan<Hotels>> change(Request request, PaymentSettings payments) {
         Changing changing = CHANGE.read(request);
         RequestedChange asked = changing.asked;
 
@@ -120,11 +116,11 @@ public final class StayEndpoints {
         PaymentSettings.Ticket ticket =
                 asked.returnUrl().isPresent() ? payments.ticket(id.tenant()) : PayBill.NO_TICKET;
         return Senders.byHotel(Senders.isHotel(request), changing.price).then(price -> {
-            Verb.Intent<Hotels> intent = Checkouts.intent(id, asked.accountId().orElse(PaymentOrder.HOME), place -> {
-                ChangeStay change = new ChangeStay(
-                        new ChangeReservation(asked, ticket, place, request.find(Preconditions.IF_MATCH)), price);
-                return request.writes(5) ? change : inFormat4.apply(change);
-            });
+            Verb.Intent<Hotels> intent = Checkouts.intent(
+                    id,
+                    asked.accountId().orElse(PaymentOrder.HOME),
+                    place -> new ChangeStay(
+                            new ChangeReservation(asked, ticket, place, request.find(Preconditions.IF_MATCH)), price));
             return Checkouts.forAccount(
                     asked.accountId(),
                     request,

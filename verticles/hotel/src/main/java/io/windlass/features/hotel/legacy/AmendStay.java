@@ -20,7 +20,7 @@ import java.util.Optional;
 /** A change in format 4, which has no price of the hotel. */
 @Message(value = 0x0621, format = 4)
 public record AmendStay(ChangeReservation change, boolean isWaived) implements OlderCommand, LastingCommand<Hotels> {
-    /** The command for a cluster that writes format 4. One with a price stays as it is, and gets 503. */
+    /** The command that format 4 has for a change. One with a price has none, and stays as it is. */
     public static Command<Hotels> of(ChangeStay today) {
         AmendStay older = new AmendStay(today.change(), today.byHotel().isPresent());
         return older.today().equals(today) ? older : today;

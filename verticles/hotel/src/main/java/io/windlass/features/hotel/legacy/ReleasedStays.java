@@ -134,11 +134,6 @@ public final class ReleasedStays implements OlderStays {
     }
 
     @Override
-    public StayRules rules() {
-        return ReleasedStayRules.ONLY;
-    }
-
-    @Override
     public Bill bill(Reservation one) {
         return new FirstBill(one, Folios.of(state, one.id()), OlderRows.aftermath(state, one.id())).bill();
     }
@@ -162,7 +157,7 @@ public final class ReleasedStays implements OlderStays {
                         stored,
                         charges,
                         stored.schedule(),
-                        rules().taxAmounts(stored.taxes(), charges.price(), charges.roomNights()));
+                        ReleasedStayRules.ONLY.taxAmounts(stored.taxes(), charges.price(), charges.roomNights()));
     }
 
     @Override

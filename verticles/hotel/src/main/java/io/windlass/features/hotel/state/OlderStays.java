@@ -53,7 +53,4 @@ public interface OlderStays {
 
     /** The holder of a row that only older stays have; empty for any other. */
     Optional<Holder> holder(Object row);
-
-    /** The rules of a cluster that writes format 4. */
-    StayRules rules();
 }

@@ -68,8 +68,8 @@ public interface ReaderGroups<S> {
     /** The code with which a request was refused for one of its partitions. */
     record Refusal(Broker.NamedPartition lane, String code) {}
 
-    /** Reserves the id of a new member that is not static; empty during an upgrade, when it joins at once. */
-    Optional<Verb.Intent<S>> reserve(Joining joining);
+    /** Reserves the id of a new member that is not static. */
+    Verb.Intent<S> reserve(Joining joining);
 
     /** Joins a group, or joins it again. */
     Verb.Intent<S> join(Joining joining);

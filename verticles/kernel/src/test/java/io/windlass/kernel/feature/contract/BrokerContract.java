@@ -54,7 +54,7 @@ final class BrokerContract {
             case 6 -> run(live, broker.commit(member, List.of(committed(random)), none -> {}));
             case 7 -> {
                 submit(live, broker.numberProducer(0));
-                broker.reserve(joining(member, bytes, random)).ifPresent(intent -> submit(live, intent));
+                submit(live, broker.reserve(joining(member, bytes, random)));
             }
             case 8 -> run(live, broker.removeGroup(group));
             case 9, 10 -> append(broker, live, random);

@@ -30,12 +30,20 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
         return JsonText.of(answer(endpoint, fields));
     }
 
+    /** Calls an endpoint that the feature does not list, such as one of an earlier release. */
+    public String call(Endpoint<S> endpoint, Object... fields) {
+        return JsonText.of(answer(endpoint, fields));
+    }
+
     Answer answer(String endpoint, Object... fields) {
+        return answer(endpoint(endpoint), fields);
+    }
+
+    private Answer answer(Endpoint<S> found, Object... fields) {
         Map<String, Object> raw = new LinkedHashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
             raw.put((String) fields[i], fields[i + 1]);
         }
-        Endpoint<S> found = endpoint(endpoint);
         Read<Request> read = ReadRequest.read(0, live.shared(), found.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()

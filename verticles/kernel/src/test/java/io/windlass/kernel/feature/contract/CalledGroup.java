@@ -46,14 +46,19 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, bo
 
     /** Calls {@code GET /v1/...} with names and values of fields. */
     public Answer call(String words, Object... fields) {
-        Map<String, Object> raw = new LinkedHashMap<>();
-        for (int i = 0; i < fields.length; i += 2) {
-            raw.put((String) fields[i], fields[i + 1]);
-        }
         Endpoint<S> endpoint = feature.endpoints().stream()
                 .filter(one -> words.equals(one.method() + " " + one.path()))
                 .findFirst()
                 .orElseThrow();
+        return call(endpoint, fields);
+    }
+
+    /** Calls an endpoint that the feature need not list, such as one of an earlier release. */
+    public Answer call(Endpoint<S> endpoint, Object... fields) {
+        Map<String, Object> raw = new LinkedHashMap<>();
+        for (int i = 0; i < fields.length; i += 2) {
+            raw.put((String) fields[i], fields[i + 1]);
+        }
         Read<Request> read = ReadRequest.read(0, partitions.get(0).shared(), endpoint.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()

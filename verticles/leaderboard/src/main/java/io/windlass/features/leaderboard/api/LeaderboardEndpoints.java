@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.api;
 
-import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
@@ -109,12 +108,7 @@ public final class LeaderboardEndpoints {
                 delta.or(() -> score).orElseThrow(),
                 request.find(LeaderboardFields.SUBSCORE),
                 request.find(LeaderboardFields.REPORTED_SEASON));
-        if ((report.decimals() > 0 || report.season().isPresent()) && !request.writes(BoardOptions.FORMAT)) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    report.decimals() > 0 ? report.field() : "season",
-                    "a report can have decimals or a season once the upgrade to format 5 is finished");
-        }
+
         ReportScore command =
                 new ReportScore(player, report, SpreadNames.has(request), SpreadNames.isByWholeIds(request));
 

@@ -73,8 +73,8 @@ record NewBoard(
         if (isSpread && isOutside) {
             return Read.bad(FieldType.INVALID_FIELD, "backend", "backend redis needs partition single");
         }
-        RankedBy spread = request.writes(5) ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS;
-        RankedBy apart = isSpread ? spread : RankedBy.PARTITION;
+
+        RankedBy apart = isSpread ? RankedBy.WHOLE_IDS : RankedBy.PARTITION;
         RankedBy by = isOutside ? RankedBy.ENGINE : apart;
         Tie ties = tie.orElse(by == RankedBy.PARTITION ? Rules.USUAL.tie() : Tie.SHARED);
         if (by != RankedBy.PARTITION && ties != Tie.SHARED) {

@@ -37,7 +37,7 @@ public record KeyHomes(SharedTable.Source edge) {
         if (stored.isPresent() || layout == KeyLayout.ANY_PARTITIONS || layout == KeyLayout.SPREAD) {
             return stored;
         }
-        if (layout == KeyLayout.ONE_PARTITION && edge.writes(KeyRule.FORMAT)) {
+        if (layout == KeyLayout.ONE_PARTITION) {
             return TOGETHER;
         }
         return BoardKeys.tag(key).isEmpty() ? Optional.of(KeyRule.COLONS) : Optional.empty();
@@ -49,9 +49,7 @@ public record KeyHomes(SharedTable.Source edge) {
         if (known.isPresent()) {
             return Plan.done(known.get());
         }
-        return edge.writes(KeyRule.FORMAT)
-                ? Plan.read(Route.at(0), new ReadKeyRule())
-                : Plan.read(Route.at(0), new HasTagRule()).map(has -> has ? KeyRule.TAGS : KeyRule.COLONS);
+        return Plan.read(Route.at(0), new ReadKeyRule());
     }
 
     /** The rule for writing a key, which it fixes if the group needs one. */
@@ -62,7 +60,7 @@ public record KeyHomes(SharedTable.Source edge) {
         if (known.isPresent()) {
             return Plan.done(known.get());
         }
-        if (layout == KeyLayout.UNKNOWN || !edge.writes(KeyRule.FORMAT)) {
+        if (layout == KeyLayout.UNKNOWN) {
             return fixAsReleased(key, partitions);
         }
         KeyRule chosen = layout == KeyLayout.SPREAD ? KeyRule.SPREAD : KeyRule.TOGETHER;
@@ -160,13 +158,6 @@ public record KeyHomes(SharedTable.Source edge) {
         public Boolean read(Leaderboards state, Moment now) {
             return !state.keys().isEmpty()
                     || state.index.from(1).anyMatch(row -> !row.rules().isSpread());
-        }
-    }
-
-    private record HasTagRule() implements RowLookup<Leaderboards, Boolean> {
-        @Override
-        public Boolean read(Leaderboards state, Moment now) {
-            return KeyRule.of(state).equals(Optional.of(KeyRule.TAGS));
         }
     }
 

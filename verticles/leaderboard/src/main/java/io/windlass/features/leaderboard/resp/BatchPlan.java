@@ -37,7 +37,7 @@ record BatchPlan(
         RespBatch batch,
         boolean isTransaction,
         KeyRule rule,
-        boolean writesFormat5,
+
         KeyLease lease,
         int partitions,
         Map<Integer, Served> served) {
@@ -57,17 +57,13 @@ record BatchPlan(
             return serve(shares);
         }
         boolean isWatched = !batch.watches().isEmpty();
-        if (rule == KeyRule.SPREAD || (isWatched && !mayLock())) {
+        if (rule == KeyRule.SPREAD) {
             return Plan.refuse(KeyRejection.CROSS_SLOT);
         }
         if (!isWatched && shares.stream().noneMatch(share -> share.partition == SEVERAL)) {
             return serve(shares);
         }
         return locked(() -> serveFrom(0));
-    }
-
-    private boolean mayLock() {
-        return writesFormat5 && rule != KeyRule.SPREAD;
     }
 
     private static boolean isTooLong(Line line) {
@@ -99,13 +95,13 @@ record BatchPlan(
     }
 
     private BatchPlan inner(List<WatchedKey> watches, List<Line> lines, Map<Integer, Served> results) {
-        return new BatchPlan(batch.with(watches, lines), true, rule, writesFormat5, lease, partitions, results);
+        return new BatchPlan(batch.with(watches, lines), true, rule, lease, partitions, results);
     }
 
     /** Runs the steps of the whole batch after its watches, under its locks if it needs them. */
     private Step<Leaderboards, Answer> locked(Supplier<Step<Leaderboards, Answer>> steps) {
         List<Integer> homes = homes();
-        if (lease.isHeld() || !mayLock() || batch.lines().stream().allMatch(CommandParts::isRead)) {
+        if (lease.isHeld() || rule == KeyRule.SPREAD || batch.lines().stream().allMatch(CommandParts::isRead)) {
             return check(batch.watches().isEmpty() ? List.of() : homes).then(steps);
         }
         // The check also finds that a leader has dropped the transaction, whose last lock was late.
@@ -185,8 +181,7 @@ record BatchPlan(
                         .toList(),
                 share.lines.stream().map(batch.lines()::get).toList()));
         Route route = Route.of(batch.tenant(), Slots.idIn(batch.tenant(), share.partition, partitions));
-        boolean mayStage = writesFormat5
-                && !lease.isHeld()
+        boolean mayStage = !lease.isHeld()
                 && command.batch().lines().stream()
                         .anyMatch(line -> RunBatch.isCopy(line) || RunBatch.isDeletion(line));
         return (mayStage ? new StagingPlan(route, command.batch(), isTransaction).begin() : Plan.submit(route, command))
@@ -244,9 +239,7 @@ record BatchPlan(
     }
 
     private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines) {
-        if (!mayLock() && RunBatch.MOVING.contains(batch.lines().get(index).name())) {
-            return Plan.refuse(KeyRejection.CROSS_SLOT);
-        }
+
         Map<Integer, Served> parts = new TreeMap<>();
         return inner(watches, lines, parts).begin().transform(end -> {
             parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));

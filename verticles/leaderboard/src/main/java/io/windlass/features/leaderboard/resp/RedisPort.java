@@ -1,11 +1,9 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
-import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.kernel.endpoint.Plan;
@@ -57,8 +55,7 @@ public interface RedisPort
         String key = arguments.isEmpty() ? "" : arguments.get(0);
         KeyHomes homes = new KeyHomes(edge);
         Optional<KeyRule> known = homes.known(key);
-        // A leader of format 4 cannot read decimals, but refuses them in a batch.
-        if (known.isEmpty() || (hasDecimals(good.value()) && !edge.writes(BoardOptions.FORMAT))) {
+        if (known.isEmpty()) {
             return Read.good(new Verb.Planned<>(partitions -> homes.read(key)
                     .then(rule -> CommandParts.steps(KeyRoutes.under(rule, tenant, good.value()), partitions))));
         }
@@ -94,13 +91,8 @@ public interface RedisPort
         boolean isRead = batch.lines().stream().allMatch(CommandParts::isRead);
         return partitions -> (isRead ? homes.read(tagged) : homes.fix(tagged, partitions)).then(rule -> {
             BatchPlan plan = new BatchPlan(
-                    batch,
-                    isTransaction,
-                    rule,
-                    edge.writes(KeyCommand.LockKeys.FORMAT),
-                    new KeyLease(batch.tenant(), 0, 0),
-                    rule.used(partitions),
-                    served);
+                    batch, isTransaction, rule, new KeyLease(batch.tenant(), 0, 0), rule.used(partitions), served);
+
             return KeyRoutes.under(rule, batch.tenant(), plan.begin());
         });
     }
@@ -116,15 +108,8 @@ public interface RedisPort
     private static Plan<Leaderboards> resume(KeyLock lock, KeyRule rule) {
         return partitions -> {
             KeyLease lease = new KeyLease(lock.tenant(), lock.id(), lock.round());
-            BatchPlan plan =
-                    new BatchPlan(lock.work().orElseThrow(), true, rule, true, lease, partitions, new TreeMap<>());
+            BatchPlan plan = new BatchPlan(lock.work().orElseThrow(), true, rule, lease, partitions, new TreeMap<>());
             return KeyRoutes.under(rule, lock.tenant(), plan.resume());
         };
-    }
-
-    private static boolean hasDecimals(Verb.Demand<Leaderboards> demand) {
-        return demand instanceof Verb.Intent<Leaderboards> intent
-                && intent.command() instanceof PutScores put
-                && put.decimals() > 0;
     }
 }

@@ -22,9 +22,6 @@ final class RangePage {
     private final int limit;
     private final Header header;
 
-    /** Whether a page of the users' partitions has the same cursors, which is not so on a node of format 4. */
-    private final boolean mayGiveUp;
-
     /** By user, because one who changes ranges is in both for a moment. */
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
@@ -36,8 +33,7 @@ final class RangePage {
     /** The place after the last entry. */
     private int end;
 
-    private RangePage(SpreadQuery query, NumberKey cursor, int limit, Header header, boolean mayGiveUp) {
-        this.mayGiveUp = mayGiveUp;
+    private RangePage(SpreadQuery query, NumberKey cursor, int limit, Header header) {
         this.query = new SpreadQuery(query.leaderboard(), Optional.of((long) header.season()), query.partitions());
         this.cursor = cursor;
         this.limit = limit;
@@ -48,13 +44,11 @@ final class RangePage {
      * Empty if the page is to be read as with a hash: once a partition has archived the season, and if the page crosses
      * the border of two partitions, since a member who moves between them may be found in neither.
      */
-    static Step<Leaderboards, Optional<RangePage>> read(
-            SpreadQuery query, NumberKey cursor, int limit, boolean mayGiveUp) {
+    static Step<Leaderboards, Optional<RangePage>> read(SpreadQuery query, NumberKey cursor, int limit) {
         return query.read(Route.at(0), new SpreadReaders.ReadCopies(cursor, limit))
                 .then(first -> {
                     Header own = first.slice().header();
-                    return new RangePage(
-                                    query, cursor, limit, new Header(own.id(), own.season(), first.total()), mayGiveUp)
+                    return new RangePage(query, cursor, limit, new Header(own.id(), own.season(), first.total()))
                             .add(first, 1);
                 });
     }
@@ -70,7 +64,7 @@ final class RangePage {
         boolean beginsHere = next == 1 || slice.from() > 0;
         boolean isInside = beginsHere && slice.members().size() == limit;
         boolean isBehind = slice.members().isEmpty() && next < query.partitions();
-        if (mayGiveUp && !isInside && !isBehind) {
+        if (!isInside && !isBehind) {
             return Plan.done(Optional.empty());
         }
         end = passed + slice.from();

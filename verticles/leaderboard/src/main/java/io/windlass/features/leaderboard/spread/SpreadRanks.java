@@ -56,7 +56,7 @@ public final class SpreadRanks {
         var cursor = LeaderboardFields.cursor(request);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         if (SpreadNames.isRanged(request) && !LeaderboardFields.usesOffsets(request)) {
-            return RangePage.read(query, cursor, limit, request.writes(5))
+            return RangePage.read(query, cursor, limit)
                     .then(page ->
                             page.isPresent() ? Plan.done(page.get().document(request)) : pageOfAll(cursor, limit));
         }
@@ -154,7 +154,7 @@ public final class SpreadRanks {
 
     private Step<Leaderboards, SpreadReaders.Best> best(int limit) {
         return SpreadNames.isRanged(request)
-                ? RangePage.read(query, NumberKey.FIRST, limit, true)
+                ? RangePage.read(query, NumberKey.FIRST, limit)
                         .then(page -> page.isPresent() ? Plan.done(page.get().best()) : bestOfAll(limit))
                 : bestOfAll(limit);
     }

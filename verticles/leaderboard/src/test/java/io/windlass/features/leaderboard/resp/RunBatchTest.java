@@ -164,34 +164,6 @@ class RunBatchTest {
     }
 
     @Test
-    void betweenPartitionsOfFormat4NothingIsLostOrTheRequestIsRefused() {
-        edge = new SharedTable.Source() {
-            @Override
-            public <T extends SharedTable> T shared(Class<T> type) {
-                return null;
-            }
-
-            @Override
-            public boolean writes(int format) {
-                return format <= 4;
-            }
-        };
-        assertEquals("1 1 2", exec("ZADD @k 1 a", "ZADD ~k 2 a", "EXISTS @k ~k"));
-        assertEquals("cross-slot {}", exec("RENAME @k ~l"));
-        watches.addAll(watch("k"));
-        assertEquals("cross-slot {}", exec("ZADD ~k 5 a"));
-        assertEquals("1 3", exec("ZUNIONSTORE @k 2 @k ~k", "ZSCORE @k a"));
-
-        leader = intent -> {
-            live.submit(new RunBatch(new RespBatch(0, List.of(), List.of(), List.of(line("ZINCRBY @k 10 a")))));
-            leader = group::submit;
-            return group.submit(intent);
-        };
-        assertEquals(JsonText.of(RangeRemoval.CONTENDED), exec("ZUNIONSTORE @k 2 @k ~k", "DEL ~k"));
-        assertEquals("13 2", exec("ZSCORE @k a", "ZSCORE ~k a"));
-    }
-
-    @Test
     void anEmptiedKeyIsGoneWithItsExpiryAndType() {
         exec("ZADD @k 1 a", "EXPIRE @k 5", "ZREM @k a");
 

@@ -52,7 +52,7 @@ final class ListEndpoints {
                             "/v1/audit/payment-volume",
                             Endpoint.Scope.READ,
                             "Adds up the succeeded payments since a time, by hour and currency")
-                    .reads(PaymentVolume.class, PaymentVolume.Volume.class, KeptVolume::plan),
+                    .reads(PaymentVolume.class, PaymentVolume.Volume.class, (asked, request) -> KeptVolume.plan(asked)),
             ListTotals.of(ListSearch.of(
                     RecordEndpoint.get(726, "/v1/sellers", Endpoint.Scope.READ, "Lists sellers by id")
                             .reads(ListSellers.class, ListSellers.SellerList.class, (list, request) -> list),

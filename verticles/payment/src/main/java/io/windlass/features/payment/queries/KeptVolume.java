@@ -5,7 +5,6 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.RecentSums;
 import io.windlass.kernel.rule.Moment;
@@ -23,10 +22,9 @@ import java.util.stream.Stream;
  */
 public record KeptVolume(PaymentVolume asked, long untilNanos, List<PaymentVolume.Hour> kept)
         implements PaymentListing<PaymentVolume.Hour> {
-    private static final int FORMAT = 5;
 
-    public static Plan<Payments> plan(PaymentVolume asked, Request request) {
-        if (asked.cursor().isPresent() || !request.writes(FORMAT)) {
+    public static Plan<Payments> plan(PaymentVolume asked) {
+        if (asked.cursor().isPresent()) {
             return new ListWalk<>(asked);
         }
         return partitions -> Plan.read(Home.route(asked.tenant()), new ReadSums(asked))

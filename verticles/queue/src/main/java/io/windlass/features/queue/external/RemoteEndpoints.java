@@ -126,7 +126,7 @@ public final class RemoteEndpoints {
                         GroupEndpoints.ExtendRequest.class,
                         (in, extend) -> extend.plan(in.logs.spread()).begin(in.logs.count()));
             case "POST leave" ->
-                runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.request, in.logs.count(), spread));
+                runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.logs.count(), spread));
             case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(spread.founded(in.logs.count())));
             case "DELETE messages" ->
                 runs(PurgeRequest.class, (in, purge) -> Plan.done(Remote.unsupported("", "purging")));

@@ -10,7 +10,6 @@ import io.windlass.features.queue.http.Poll;
 import io.windlass.features.queue.http.PollRequest;
 import io.windlass.features.queue.http.PollRound;
 import io.windlass.features.queue.http.ShowGroup;
-import io.windlass.features.queue.legacy.SpanRound;
 import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
@@ -36,10 +35,7 @@ import java.util.Set;
  */
 record RemoteGroups(Remote remote, Logs logs) {
     Step<Topics, Answer> poll(PollRequest request, Request client, Unpacker unpacker, Optional<Boolean> pollsAhead) {
-        PollRound.Runner rounds = ClaimRound.over(
-                new RemoteStore(remote, new LogStore(unpacker)),
-                pollsAhead,
-                SpanRound.over(new RemoteSource(remote, logs)));
+        PollRound.Runner rounds = ClaimRound.over(new RemoteStore(remote, new LogStore(unpacker)), pollsAhead);
         Plan<Topics> poll = Poll.plan(request, rounds, logs.spread(), client);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)

@@ -3,21 +3,16 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
-import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.spi.queue.Broker;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The steps in all logs after a member has left, or a group was deleted. */
 public final class GroupCleanup {
@@ -39,28 +34,6 @@ public final class GroupCleanup {
                 .then(found -> found.isEmpty() || found.equals(last)
                         ? Plan.done(Plan.OK)
                         : Plan.submit(log, found.get()).then(() -> drain(log, next, found)));
-    }
-
-    /** Finds the nack that gives back the messages of a member in format 4. */
-    public record FindHeld(Group.Id group, long holder) implements RowLookup<Topics, Optional<Acknowledge>> {
-        @Override
-        public Optional<Acknowledge> read(Topics rows, Moment now) {
-            List<Receipt> held = rows.readers.progressOf(rows.readers.group(group)).stream()
-                    .flatMap(progress ->
-                            rows.name(progress.id().lane()).stream().flatMap(lane -> receipts(rows, progress, lane)))
-                    .limit(Deliveries.BATCH_MAX)
-                    .toList();
-            return Optional.of(new Acknowledge(group, held, false, 0, "its member has left"))
-                    .filter(any -> !held.isEmpty());
-        }
-
-        private Stream<Receipt> receipts(Topics rows, Progress progress, Broker.NamedPartition lane) {
-            return progress.spans().stream()
-                    .filter(span -> rows.readers.spans.holder(progress, span) == holder)
-                    .flatMap(span -> span.offsets()
-                            .mapToObj(
-                                    offset -> new Receipt(lane.topic(), lane.partition(), offset, span.deliveries())));
-        }
     }
 
     /** Finds the dead letters of deleted groups, which a new group of the same name must not inherit. */

@@ -44,11 +44,9 @@ public final class ClaimRound {
         this.pollsAhead = pollsAhead;
     }
 
-    /** Runs rounds over {@code store}, or during an upgrade those of {@code inFormat4}. */
-    public static PollRound.Runner over(MessageStore store, Optional<Boolean> pollsAhead, PollRound.Runner inFormat4) {
-        return (poll, round, waitNanos) -> poll.client.writes(5)
-                ? new ClaimRound(poll, round, store, pollsAhead).run(waitNanos)
-                : inFormat4.run(poll, round, waitNanos);
+    /** Runs rounds over {@code store}. */
+    public static PollRound.Runner over(MessageStore store, Optional<Boolean> pollsAhead) {
+        return (poll, round, waitNanos) -> new ClaimRound(poll, round, store, pollsAhead).run(waitNanos);
     }
 
     private Step<Topics, PollRound.Ending> run(long waitNanos) {

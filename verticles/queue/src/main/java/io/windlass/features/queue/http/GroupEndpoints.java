@@ -26,11 +26,9 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
-import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.lang.annotation.Retention;
@@ -96,16 +94,10 @@ public final class GroupEndpoints {
 
             @Property(value = "The member id.", example = "m1")
             String member) {
-        public Step<Topics, Answer> run(Request request, int logs, Spreading spread) {
-            long holder = Delivery.holderOf(member);
-            Logs all = new Logs(group.tenant(), logs, spread);
-            return request.writes(5)
-                    ? run(all, new EndLeases.FindLeases(group, holder))
-                    : run(all, new GroupCleanup.FindHeld(group, holder));
-        }
-
         /** A member whose session has ended can still leave, as long as it holds messages. */
-        private <C extends QueueCommand> Step<Topics, Answer> run(Logs logs, RowLookup<Topics, Optional<C>> held) {
+        public Step<Topics, Answer> run(int count, Spreading spread) {
+            Logs logs = new Logs(group.tenant(), count, spread);
+            EndLeases.FindLeases held = new EndLeases.FindLeases(group, Delivery.holderOf(member));
             Answer left = Answer.done(out -> out.text("member", member));
             return Plan.submit(Route.at(logs.of(group.group())), new Leave(group, List.of(member), false))
                     .recover(refusal -> refusal instanceof Rejected
@@ -204,7 +196,7 @@ public final class GroupEndpoints {
                         post(832, "/leave", "Removes a member from a consumer group"),
                         LeaveRequest.class,
                         Result.of(Result.Member.of("member", Shapes.text("m1"))),
-                        (read, request) -> logs -> read.run(request, logs, spread)),
+                        (read, request) -> logs -> read.run(logs, spread)),
                 Endpoints.runs(
                         RecordEndpoint.get(833, "/v1/groups", READ, "Lists the consumer groups"),
                         ListGroups.class,

@@ -12,11 +12,10 @@ import java.util.stream.Stream;
 public final class QueueEndpoints {
     private QueueEndpoints() {}
 
-    public static List<Endpoint<Topics>> all(
-            Unpacker unpacker, Spreading spread, Optional<Boolean> pollsAhead, PollRound.Runner pollsOfFormat4) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread, Optional<Boolean> pollsAhead) {
         return Stream.of(
                         TopicEndpoints.all(unpacker, spread),
-                        GroupEndpoints.all(ClaimRound.over(new LogStore(unpacker), pollsAhead, pollsOfFormat4), spread),
+                        GroupEndpoints.all(ClaimRound.over(new LogStore(unpacker), pollsAhead), spread),
                         LetterEndpoints.all(unpacker, spread))
                 .flatMap(List::stream)
                 .toList();

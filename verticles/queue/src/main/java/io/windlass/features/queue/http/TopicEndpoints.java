@@ -81,9 +81,7 @@ public final class TopicEndpoints {
                         RecordEndpoint.result(ConfiguredTopic.class),
                         List.of(Success.DONE, Success.CREATED),
                         request -> Read.good(TopicPlans.change(
-                                TopicRequest.change(form, request).knownTo(request),
-                                spread,
-                                request.find(Preconditions.IF_MATCH)))));
+                                TopicRequest.change(form, request), spread, request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Topics> remove() {

@@ -59,11 +59,8 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     @Override
-    public Optional<Verb.Intent<Topics>> reserve(Joining joining) {
-        return tables.writes(5)
-                ? Optional.of(
-                        new Verb.Intent<>(coordinator(joining.member().group()), ReserveMemberId.of(command(joining))))
-                : Optional.empty();
+    public Verb.Intent<Topics> reserve(Joining joining) {
+        return new Verb.Intent<>(coordinator(joining.member().group()), ReserveMemberId.of(command(joining)));
     }
 
     @Override

@@ -33,11 +33,8 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     private static final List<Setting> SETTINGS =
             TopicSetting.ALL.stream().map(TopicSetting::shown).toList();
 
-    private final SharedTable.Source cluster;
-
     KafkaTopics(SharedTable.Source tables, Spreading spreading) {
         super(tables, spreading);
-        this.cluster = tables;
     }
 
     @Override
@@ -73,12 +70,11 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     @Override
     public Plan<Topics> change(int tenant, Change wanted, boolean isDry) {
         TopicChange change = new TopicChange(
-                        new Topic.Id(tenant, wanted.topic()),
-                        wanted.mode(),
-                        wanted.partitions(),
-                        Optional.empty(),
-                        wanted.edits())
-                .knownTo(cluster);
+                new Topic.Id(tenant, wanted.topic()),
+                wanted.mode(),
+                wanted.partitions(),
+                Optional.empty(),
+                wanted.edits());
         return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spread());
     }
 

@@ -23,7 +23,6 @@ import java.util.stream.LongStream;
 public final class Spans {
     public final Records<Progress.Id, OpenKeys> openKeys;
     public final SortedRecords<Progress> byDeath;
-    public final LongPolls<Progress.Id, Progress> moves = new LongPolls<>(Progress::id);
 
     private final Records<Progress.Id, Progress> progress;
     private final Topics topics;
@@ -33,7 +32,6 @@ public final class Spans {
         this.progress = progress;
         this.openKeys = OpenKeys.ROWS.in(source);
         this.byDeath = progress.sortedBy(Progress::deadAtNanos);
-        progress.follow(moves);
     }
 
     /** Whether a lane has something to {@link #convert}. */

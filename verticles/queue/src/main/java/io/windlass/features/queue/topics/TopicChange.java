@@ -6,7 +6,6 @@ import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.state.topic.TopicSetting;
 import io.windlass.features.queue.state.topic.TopicSettings;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
 import io.windlass.kernel.spi.queue.TopicCatalog.Mode;
@@ -38,17 +37,6 @@ public record TopicChange(
             }
         }
         return Optional.empty();
-    }
-
-    /** The change as every node of the cluster can decide it. */
-    public TopicChange knownTo(SharedTable.Source cluster) {
-        if (cluster.writes(5) || fault().isPresent()) {
-            return this;
-        }
-        List<Edit> known = edits.stream()
-                .flatMap(edit -> TopicSetting.inFormat4(edit).stream())
-                .toList();
-        return new TopicChange(id, mode, partitions, maxDeliveries, known);
     }
 
     /**

@@ -288,7 +288,7 @@ class DeliveryModelTest {
     }
 
     private void leave(String member) {
-        shop.answer("leave", "member", member);
+        shop.leave(member);
         for (Job job : jobs) {
             if (job.holder.equals(member) && isUpgraded()) {
                 job.holder = "";

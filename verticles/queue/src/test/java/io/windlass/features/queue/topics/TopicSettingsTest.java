@@ -11,7 +11,6 @@ import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
-import io.windlass.features.queue.state.topic.TopicSetting;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
@@ -34,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,15 +167,6 @@ class TopicSettingsTest {
 
         assertInstanceOf(Malformed.class, change(Mode.ALTER, new Edit(name, Operation.APPEND, "999:1")));
         assertEquals(Map.of(name, replicas), config());
-    }
-
-    @Test
-    void duringAnUpgradeALeaderGetsOnlyWhatItsReleaseTakes() {
-        List<Edit> known = Stream.of(set("compression.zstd.level", 5), set("max.message.bytes", 50_000_000))
-                .flatMap(edit -> TopicSetting.inFormat4(edit).stream())
-                .toList();
-
-        assertEquals(List.of(set("max.message.bytes", 16_777_216)), known);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletDocuments;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -33,8 +32,7 @@ record BalanceRequest(AccountRequest account, PastMoment.Parameters at) {
             String id = booked.account.accountId();
             return booked.at
                     .read(request.timeNanos())
-                    .then(then -> WalletFields.withValueDates(
-                            request, ValueBalance.ofOne(request.tenant(), id, valueDate.get(), then)));
+                    .then(then -> Read.good(ValueBalance.ofOne(request.tenant(), id, valueDate.get(), then)));
         }
     }
 

@@ -27,7 +27,7 @@ final class DatingRights {
             return Read.good(wanted);
         }
         return request.principal().may(Wallets.SYSTEM, Endpoint.Scope.WRITE, accounts.toList())
-                ? WalletFields.withValueDates(request, wanted)
+                ? Read.good(wanted)
                 : new Read.Bad<>(FORBIDDEN);
     }
 }

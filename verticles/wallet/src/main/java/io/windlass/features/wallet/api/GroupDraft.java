@@ -20,7 +20,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.CommandId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,20 +55,18 @@ final class GroupDraft implements Plan<Wallets> {
     public Step<Wallets, Answer> begin(int partitions) {
         List<HoldCommand.Target> captured = existing(HoldLeg.Op.CAPTURE);
         List<HoldCommand.Target> read = captured.isEmpty() ? existing(HoldLeg.Op.VOID) : captured;
-        return HoldLookup.read(Catalog.of(request), request.writes(5) ? read : List.of())
-                .then(holds -> {
-                    holds.forEach(found -> receivers.put(
-                            found.hold().id(), found.hold().terms().to()));
-                    withOp(HoldLeg.Op.HOLD)
-                            .forEach(leg -> receivers.put(hold(leg).key(), leg.text(WalletFields.TO)));
-                    reference = request.find(WalletFields.REFERENCE).or(() -> HoldDocument.sharedReference(holds));
-                    if (reference.isEmpty()
-                            && !captured.isEmpty()
-                            && holds.stream().anyMatch(one -> one.reference().isPresent())) {
-                        return Plan.refuse(SEVERAL_ORDERS);
-                    }
-                    return submit(divide(), partitions).recover(why -> countEveryLeg(why, partitions));
-                });
+        return HoldLookup.read(Catalog.of(request), read).then(holds -> {
+            holds.forEach(found ->
+                    receivers.put(found.hold().id(), found.hold().terms().to()));
+            withOp(HoldLeg.Op.HOLD).forEach(leg -> receivers.put(hold(leg).key(), leg.text(WalletFields.TO)));
+            reference = request.find(WalletFields.REFERENCE).or(() -> HoldDocument.sharedReference(holds));
+            if (reference.isEmpty()
+                    && !captured.isEmpty()
+                    && holds.stream().anyMatch(one -> one.reference().isPresent())) {
+                return Plan.refuse(SEVERAL_ORDERS);
+            }
+            return submit(divide(), partitions).recover(why -> countEveryLeg(why, partitions));
+        });
     }
 
     /** The holds that the group captures or voids, and does not place itself. */
@@ -138,16 +135,13 @@ final class GroupDraft implements Plan<Wallets> {
     /** The payers whose shares are nothing. The stored group lacks them, but its id counts for them too. */
     private List<String> idlePayers(List<Wanted> kept) {
         List<String> paying = payers(kept);
-        return payers(legs).stream()
-                .filter(payer -> request.writes(5) && !paying.contains(payer))
-                .toList();
+        return payers(legs).stream().filter(payer -> !paying.contains(payer)).toList();
     }
 
     private Step<Wallets, Answer> submit(Read<List<Wanted>> divided, int partitions) {
         List<String> idle = divided instanceof Read.Good<List<Wanted>> good ? idlePayers(good.value()) : List.of();
-        Read<Verb.Intent<Wallets>> read = divided.then(
-                        kept -> request.writes(5) ? Read.good(referenced(kept)) : withoutGaps(kept))
-                .then(kept -> GroupEndpoint.intent(request, kept, idle, reference));
+        Read<Verb.Intent<Wallets>> read =
+                divided.then(kept -> GroupEndpoint.intent(request, referenced(kept), idle, reference));
         if (read instanceof Read.Bad<Verb.Intent<Wallets>> bad) {
             return Plan.refuse(bad.why());
         }
@@ -163,21 +157,5 @@ final class GroupDraft implements Plan<Wallets> {
         return kept.stream()
                 .map(leg -> leg.op() == HoldLeg.Op.HOLD ? leg.with(WalletFields.REFERENCE, reference.orElse("")) : leg)
                 .toList();
-    }
-
-    /** Format 4 numbers the stored legs in a row. As in 0.4.0, only the last leg may move up. */
-    private Read<List<Wanted>> withoutGaps(List<Wanted> kept) {
-        List<Wanted> numbered = new ArrayList<>();
-        for (Wanted leg : kept) {
-            int index = numbered.size();
-            boolean isLastBehindOneGap =
-                    index + 2 == legs.size() && kept.stream().limit(index).allMatch(numbered::contains);
-            if (leg.index() != index && Split.counts(leg.op()) && !isLastBehindOneGap) {
-                return Read.bad(
-                        FieldType.INVALID_FIELD, "legs", "a leg gets nothing: put it last, or raise the format to 5");
-            }
-            numbered.add(new Wanted(index, leg.op(), leg.values()));
-        }
-        return Read.good(numbered);
     }
 }

@@ -22,7 +22,6 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -119,11 +118,7 @@ final class HoldEndpoints {
                 .then(order -> {
                     Note note = Note.of(request).referenced(request);
                     PlaceHold hold = new PlaceHold(note.hasText() ? order.with(note) : order, seconds);
-                    if (note.reference().isPresent() && !request.writes(5)) {
-                        Plan<Wallets> refusal = partitions -> Plan.refuse(FormatFeature.TOO_NEW);
-                        return Read.good(new Verb.Intent<>(
-                                route(request, from, ""), hold, Optional.empty(), Optional.of(first -> refusal)));
-                    }
+
                     return Read.good(new Verb.Intent<>(
                             route(request, from, to), hold, partition -> new HoldAcross(hold, partition, true)));
                 });
@@ -132,7 +127,7 @@ final class HoldEndpoints {
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
         Note note = Note.of(request).referenced(request);
         Verb.Intent<Wallets> plain = capture(request, note);
-        boolean inherits = note.reference().isEmpty() && request.writes(5);
+        boolean inherits = note.reference().isEmpty();
         Plan<Wallets> plan =
                 partitions -> HoldLookup.read(Catalog.of(request), inherits ? List.of(target(request)) : List.of())
                         .map(holds -> capture(request, note.referenced(HoldDocument.sharedReference(holds))))

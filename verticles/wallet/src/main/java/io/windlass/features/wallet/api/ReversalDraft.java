@@ -142,7 +142,7 @@ final class ReversalDraft {
 
         String payer = transfer.from().text();
         Optional<Note.Original> payment = transfer.note().original();
-        if (payment.isEmpty() || !payer.startsWith(RefundedPayment.HOTEL) || !request.writes(5)) {
+        if (payment.isEmpty() || !payer.startsWith(RefundedPayment.HOTEL)) {
             return ofTransfer(paid);
         }
         FindUndeducted find = new FindUndeducted(
@@ -316,7 +316,7 @@ final class ReversalDraft {
 
     private Transfer back(Transfer transfer, long units, Note note) {
         boolean isFirstLeg = note.hasDetails() || note.hasText();
-        Optional<String> reference = transfer.note().reference().filter(any -> isFirstLeg && request.writes(5));
+        Optional<String> reference = transfer.note().reference().filter(any -> isFirstLeg);
         return new Transfer(
                 id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note.referenced(reference));
     }

@@ -35,9 +35,9 @@ record StripedOpening(OpenAccount opening, boolean isStriped, Optional<Boolean> 
         if (opening.kind() == AccountKind.CUSTOMER || accountId.contains(":")) {
             return new Verb.Intent<>(route, opening);
         }
-        Optional<Boolean> wish = request.find(WalletFields.STRIPED);
-        boolean isStriped = wish.orElse(true) || Catalog.isStriped(request, accountId);
-        Optional<Boolean> choice = wish.filter(any -> request.writes(5));
+        Optional<Boolean> choice = request.find(WalletFields.STRIPED);
+        boolean isStriped = choice.orElse(true) || Catalog.isStriped(request, accountId);
+
         return new Verb.Intent<>(
                 route,
                 choice.isPresent() ? new ChooseStripes(opening, choice.get(), false) : opening,

@@ -33,10 +33,8 @@ public record BalancesRequest(
                 .then(named -> PastCut.of(request, named, atTimeNanos))
                 .then(past -> valueDate.isEmpty()
                         ? Read.good(new BalancesQuery(tenant, accounts, past))
-                        : WalletFields.withValueDates(
-                                request,
-                                new ValueBalance(tenant, accounts, valueDate.get(), past.orElse(PastCut.NEWEST))
-                                        .plan(Answer::done)));
+                        : Read.good(new ValueBalance(tenant, accounts, valueDate.get(), past.orElse(PastCut.NEWEST))
+                                .plan(Answer::done)));
     }
 
     static final class AccountNames extends NamedType<List<String>> {

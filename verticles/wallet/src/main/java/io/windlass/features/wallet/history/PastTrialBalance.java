@@ -4,7 +4,6 @@ import io.windlass.features.wallet.history.ValueDateIndex.AccountClass;
 import io.windlass.features.wallet.history.ValueTrail.ShiftedBalance;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountProfile;
@@ -59,7 +58,7 @@ public record PastTrialBalance(int tenant, PastCut past, Optional<LocalDate> val
                 .read(request)
                 .then(past -> asked.valueDate.isEmpty()
                         ? Read.good(past)
-                        : WalletFields.withValueDates(request, Optional.of(past.orElse(PastCut.NEWEST))));
+                        : Read.good(Optional.of(past.orElse(PastCut.NEWEST))));
         return read instanceof Read.Good<Optional<PastCut>> good
                 ? good.value().map(past -> new PastTrialBalance(request.tenant(), past, asked.valueDate))
                 : Optional.of(partitions -> Plan.refuse(((Read.Bad<?>) read).why()));

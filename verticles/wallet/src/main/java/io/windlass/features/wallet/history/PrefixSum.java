@@ -2,7 +2,6 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountProfile;
@@ -48,10 +47,8 @@ public record PrefixSum(
             PastCut.CutParameters at,
             @Described.AskedDay Optional<LocalDate> valueDate) {
         public Read<Plan<Wallets>> read(Request request) {
-            return at.read(request).then(past -> {
-                Plan<Wallets> plan = new PrefixSum(tenant, prefix.orElse(""), past, valueDate).plan(request.writes(5));
-                return valueDate.isEmpty() ? Read.good(plan) : WalletFields.withValueDates(request, plan);
-            });
+            return at.read(request)
+                    .then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past, valueDate).plan()));
         }
     }
 
@@ -126,18 +123,18 @@ public record PrefixSum(
             implements RecordDocument {}
 
     /**
-     * With {@code pairsSides}, a movement that one partition has posted counts in the other one too. By value date it
-     * makes the sum an estimate, since its other side may count on another day.
+     * A movement that one partition has posted counts in the other one too. By value date it makes the sum an estimate,
+     * since its other side may count on another day.
      */
-    Plan<Wallets> plan(boolean pairsSides) {
+    Plan<Wallets> plan() {
         return partitions -> Plan.readAll(partitions, this).then(parts -> {
             HalfPosted search = new HalfPosted(this, parts);
-            return pairsSides && partitions > 1
+            return partitions > 1
                     ? search.find()
                             .map(open -> valueDate.isEmpty()
                                     ? answer(parts, open, search.isExact())
                                     : answer(parts, Map.of(), search.isExact() && open.isEmpty()))
-                    : Plan.done(answer(parts, Map.of(), partitions == 1));
+                    : Plan.done(answer(parts, Map.of(), true));
         });
     }
 

@@ -5,7 +5,6 @@ import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -47,8 +46,7 @@ public record StatementRequest(
     public Read<Verb.Asking<Wallets>> read(Request request) {
         return place().then(place -> place.days().isEmpty()
                 ? Read.good(ask(request, place))
-                : WalletFields.withValueDates(
-                        request, new StripedStatement(AccountId.of(tenant, accountId), place, limit)));
+                : Read.good(new StripedStatement(AccountId.of(tenant, accountId), place, limit)));
     }
 
     /** A statement that began before its account was striped goes on in the home stripe. */

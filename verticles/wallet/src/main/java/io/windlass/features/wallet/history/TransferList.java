@@ -74,14 +74,14 @@ public final class TransferList {
                 wanted,
                 account,
                 new EventPage.Search(asked.period.start(), asked.period.end(), id, ROUNDS_MAX),
-                reference.isPresent() && request.writes(5));
+                reference.isPresent());
         int tenant = asked.tenant;
         int limit = asked.limit;
         EventCursor first = new EventCursor(EventCut.BEGINNING, Optional.empty()).unless(asked.cursor);
         if (!isKeyed) {
             return new EventPage(tenant, first, limit, form);
         }
-        boolean readsAncestors = reference.isEmpty() && request.writes(5);
+        boolean readsAncestors = reference.isEmpty();
         EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
                         partitions, new PaymentLookup(tenant, reference, form.search, place, limit, readsAncestors))
                 .then(parts -> rows(parts, form, place, request));

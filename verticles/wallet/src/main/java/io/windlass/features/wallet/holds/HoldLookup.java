@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Finds the state of a hold, however old. Only nodes of format 5 relay it. */
+/** Finds the state of a hold, however old. */
 public record HoldLookup(Hold.Id id, Optional<Id128> affinity) implements Lookup<Wallets, HoldDocument> {
     public static HoldLookup of(Catalog catalog, HoldCommand.Target hold) {
         return new HoldLookup(hold.key(), catalog.affinity(hold.tenant(), hold.from()));

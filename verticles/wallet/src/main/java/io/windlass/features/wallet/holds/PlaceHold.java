@@ -102,12 +102,6 @@ public record PlaceHold(Transfer order, long seconds) implements WalletCommand, 
                 order.note().reference());
     }
 
-    /** A plan refuses a reference until format 5. */
-    @Override
-    public boolean isAlwaysPlanned() {
-        return order.note().reference().isPresent();
-    }
-
     @Override
     public int bytes() {
         return order.bytes();

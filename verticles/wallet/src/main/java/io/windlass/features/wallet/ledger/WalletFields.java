@@ -3,12 +3,10 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.NamedType;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -96,13 +94,6 @@ public final class WalletFields {
     /** The id of a request that moves or reserves money. */
     public static Field<String> id(String example) {
         return Field.body("transaction_id", ID_TYPE, example).orElse("missing-transaction-id");
-    }
-
-    /** Passes on a request that uses value dates as no node of format 4 does, unless one may have to serve it. */
-    public static <T> Read<T> withValueDates(Request request, T wanted) {
-        return request.writes(5)
-                ? Read.good(wanted)
-                : Read.bad(FieldType.INVALID_FIELD, VALUE_DATE.name(), FormatFeature.TOO_NEW.detail());
     }
 
     /** Takes null for no text, as many serializers write an unset member. */

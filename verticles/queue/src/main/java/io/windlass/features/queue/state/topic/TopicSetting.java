@@ -161,17 +161,6 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
         return ALL.stream().filter(one -> one.name.equals(name)).findFirst();
     }
 
-    /** The part of an edit that a leader of 0.4.0 takes: it lowers no size, and refuses the missing features. */
-    public static Optional<TopicCatalog.Edit> inFormat4(TopicCatalog.Edit edit) {
-        TopicSetting setting = named(edit.name()).orElseThrow();
-        Optional<String> value = setting.values.reader().apply(edit.value().strip());
-        boolean isSet = edit.operation() == TopicCatalog.Operation.SET;
-        if (MISSING.contains(setting) && (value.isPresent() || !isSet)) {
-            return Optional.empty();
-        }
-        return Optional.of(isSet && value.isPresent() ? TopicCatalog.Edit.of(edit.name(), value) : edit);
-    }
-
     /** The setting as the Kafka port shows it. */
     public TopicCatalog.Setting shown() {
         return new TopicCatalog.Setting(name, usual, values.type(), about);

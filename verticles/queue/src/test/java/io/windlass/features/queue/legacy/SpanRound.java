@@ -11,10 +11,8 @@ import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import java.util.Optional;
 
-/** One round of a poll in format 4: each log offers messages, and a {@link Lease} claims them. */
+/** One round of a poll in format 4: each log offers messages, and a {@link Lease} claims them. It never waits. */
 public final class SpanRound {
-    /** The interval at which a waiting poll checks for messages that have become visible again. */
-    private static final long SLICE_NANOS = 1_000_000_000L;
 
     private final Poll poll;
     private final PollRound round;
@@ -33,7 +31,7 @@ public final class SpanRound {
     }
 
     public static PollRound.Runner over(PollSource source) {
-        return (poll, round, waitNanos) -> new SpanRound(poll, round, source).run(Math.min(waitNanos, SLICE_NANOS));
+        return (poll, round, waitNanos) -> new SpanRound(poll, round, source).run(waitNanos);
     }
 
     private Step<Topics, PollRound.Ending> run(long waitNanos) {
@@ -41,10 +39,7 @@ public final class SpanRound {
             if (handout.messages().isEmpty() && obstacle.isPresent()) {
                 return Plan.refuse(obstacle.get());
             }
-            Step<Topics, Boolean> waited =
-                    hasOffered || waitNanos == 0 ? Plan.done(!hasOffered) : source.await(round, waitNanos);
-            return waited.map(
-                    isIdle -> isIdle ? PollRound.Ending.idle(waitNanos) : PollRound.Ending.of(handout.messages()));
+            return Plan.done(hasOffered ? PollRound.Ending.of(handout.messages()) : PollRound.Ending.idle(waitNanos));
         });
     }
 

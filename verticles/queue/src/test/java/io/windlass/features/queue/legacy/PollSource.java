@@ -14,7 +14,4 @@ public interface PollSource {
 
     /** Offers the next messages of the member's lanes in one log. */
     Step<Topics, Answer> collect(PollRound assignment, int log, Handout handout);
-
-    /** Waits until it is worth polling again; the result is whether the wait timed out. */
-    Step<Topics, Boolean> await(PollRound assignment, long waitNanos);
 }

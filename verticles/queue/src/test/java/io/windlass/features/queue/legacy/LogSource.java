@@ -6,7 +6,6 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
-import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.MessageDecoder;
@@ -25,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads the messages of a poll from the logs. */
@@ -119,39 +117,5 @@ public record LogSource(Unpacker unpacker) implements PollSource {
             }
             return later -> Lookup.done(found, handout.offered());
         });
-    }
-
-    @Override
-    public Step<Topics, Boolean> await(PollRound assignment, long waitNanos) {
-        Map<Integer, Wait> waits = new TreeMap<>();
-        assignment.lanes().keySet().forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
-        return Plan.readEach(waits).map(Map::isEmpty);
-    }
-
-    /** Waits in one log for a message, or for a rebalance of the group. */
-    private record Wait(PollRound assignment, int log, long waitNanos) implements Lookup<Topics, Boolean> {
-        @Override
-        public boolean mayWait() {
-            return true;
-        }
-
-        @Override
-        public Finding<Topics> ask(Topics rows, Moment now, Consumer<Boolean> hasNews) {
-            Group group = rows.readers.group(assignment.group().id());
-            boolean isRebalanced =
-                    group.size() > 0 && !group.state().equals(assignment.group().state());
-            if (isRebalanced || !reaches(rows, assignment, log, now).isEmpty()) {
-                return Lookup.done(hasNews, true);
-            }
-            List<TopicPartition.Id> lanes = assignment.lanes().get(log).stream()
-                    .flatMap(name -> rows.lane(group.id().tenant(), name).stream())
-                    .map(TopicPartition::id)
-                    .toList();
-            Finding.News rebalance = rows.readers.arrivals.in(List.of(group.number()));
-            // An acknowledgement can free the next message of a key, or make room for new ones.
-            Finding.News move = rows.readers.spans.moves.in(
-                    lanes.stream().map(lane -> Progress.Id.of(group.id(), lane)).toList());
-            return new Finding.Awaited<>(rows.arrivals.in(lanes).or(rebalance).or(move), waitNanos, Logs.DONE);
-        }
     }
 }
