@@ -81,7 +81,7 @@ final class AllowedDifferences {
     }
 
     /** Partitions post the legs of one group in any order, and the balances between them follow that order. */
-    private static void sortLegs(ArrayNode rows) {
+    static void sortLegs(ArrayNode rows) {
         Map<String, List<ObjectNode>> byId = new LinkedHashMap<>();
         for (JsonNode row : rows) {
             byId.computeIfAbsent(row.path("transaction_id").asText(), id -> new ArrayList<>())

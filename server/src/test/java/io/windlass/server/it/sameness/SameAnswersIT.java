@@ -16,9 +16,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,13 +37,14 @@ class SameAnswersIT {
 
     private final Set<String> faults = new LinkedHashSet<>();
     private final Set<String> succeeded = new TreeSet<>();
+    private final Map<ComparedNode, AllowedDifferences> allowed = new HashMap<>();
 
     @TempDir
     private Path directory;
 
     @Seeds(1)
     void aProgramGetsTheSameAnswersOnOnePartitionOnFourAndAcrossSplits(long seed) throws IOException {
-        List<Line> program = new DrawnProgram(seed).lines();
+        List<Line> program = new DrawnProgram(seed).withSplits();
         boolean isInOneHour = run(program, directory.resolve("first"));
         if (!isInOneHour && !faults.isEmpty()) {
             // The nodes may have counted one request in different hours or days.
@@ -52,10 +56,13 @@ class SameAnswersIT {
 
     /** Returns whether the program has begun and ended in the same hour. */
     private boolean run(List<Line> program, Path data) throws IOException {
-        try (ComparedNode one = new ComparedNode(data.resolve("one"), 1);
-                ComparedNode four = new ComparedNode(data.resolve("four"), 4);
-                ComparedNode split = new ComparedNode(data.resolve("split"), 1)) {
+        try (ComparedNode one = start(data.resolve("one"), 1);
+                ComparedNode four = start(data.resolve("four"), 4);
+                ComparedNode split = start(data.resolve("split"), 1)) {
             List<ComparedNode> nodes = List.of(one, four, split);
+            for (ComparedNode node : nodes) {
+                allowed.put(node, new AllowedDifferences());
+            }
             Instant hour = one.now().truncatedTo(ChronoUnit.HOURS);
             Set<String> routes = routes(one.client());
             for (Line line : program) {
@@ -76,11 +83,19 @@ class SameAnswersIT {
         }
     }
 
+    private static ComparedNode start(Path data, int partitions) throws IOException {
+        List<String> settings =
+                List.of("groups.money.partitions=" + partitions, "groups.live.partitions=" + partitions);
+        return new ComparedNode(data, Optional.empty(), settings, "");
+    }
+
     /** Repeats a read while work in the background may change it, but waits no longer once the test has failed. */
     private JsonNode compare(Line line, List<ComparedNode> nodes) {
         AtomicInteger polls = new AtomicInteger(line.isRead() && faults.isEmpty() ? POLLS_MAX : 0);
         List<JsonNode> answers = Await.until(
-                () -> nodes.parallelStream().map(node -> node.answer(line)).toList(),
+                () -> nodes.parallelStream()
+                        .map(node -> allowed.get(node).without(line, node.answer(line)))
+                        .toList(),
                 all -> Set.copyOf(all).size() == 1 || polls.getAndDecrement() == 0);
         if (Set.copyOf(answers).size() > 1 || !answers.get(0).path("final").asBoolean()) {
             faults.add(line + excerpts(answers));
