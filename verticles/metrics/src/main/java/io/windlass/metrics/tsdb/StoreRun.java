@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Syncs the log every second and maintains the blocks. Each task has its own thread, so that
- * compaction does not delay the log.
+ * compaction does not delay the log. Tasks are unordered: ordered ones share the queue of their caller's context with
+ * all other workers, and that queue stops for good at a task whose worker has been closed.
  */
 public final class StoreRun {
     private static final Logger LOG = LoggerFactory.getLogger(StoreRun.class);
@@ -58,28 +59,32 @@ public final class StoreRun {
         if (stores.room().isTight() && stores.room().refusal().isEmpty()) {
             keep();
         }
-        writer.executeBlocking(() -> {
-                    stores.write();
-                    // Opens the node's own store, so that a failure is logged.
-                    stores.of(OWN_TENANT);
-                    hasFailed = false;
-                    return null;
-                })
+        writer.executeBlocking(
+                        () -> {
+                            stores.write();
+                            // Opens the node's own store, so that a failure is logged.
+                            stores.of(OWN_TENANT);
+                            hasFailed = false;
+                            return null;
+                        },
+                        false)
                 .onFailure(this::failed);
     }
 
     private void keep() {
         if (isKeeping.compareAndSet(false, true)) {
-            keeper.executeBlocking(() -> {
-                        boolean isKnown = false;
-                        try {
-                            isKnown = retention.call();
-                        } catch (IOException full) {
-                            failed(full);
-                        }
-                        stores.maintain(isKnown);
-                        return null;
-                    })
+            keeper.executeBlocking(
+                            () -> {
+                                boolean isKnown = false;
+                                try {
+                                    isKnown = retention.call();
+                                } catch (IOException full) {
+                                    failed(full);
+                                }
+                                stores.maintain(isKnown);
+                                return null;
+                            },
+                            false)
                     .onFailure(this::failed)
                     .onComplete(done -> isKeeping.set(false));
         }
@@ -97,10 +102,12 @@ public final class StoreRun {
     public Future<Void> stop() {
         isStopping = true;
         timers.forEach(vertx::cancelTimer);
-        return writer.<Void>executeBlocking(() -> {
-                    stores.close();
-                    return null;
-                })
+        return writer.<Void>executeBlocking(
+                        () -> {
+                            stores.close();
+                            return null;
+                        },
+                        false)
                 .transform(done -> writer.close())
                 .transform(done -> keeper.close());
     }
