@@ -99,6 +99,8 @@ public record ListPages(
     }
 
     Read<Request> read(String query) {
-        return call.reader().read(caller.principal(), path, query, NO_BODY, seen);
+        // A list that is always read from the leaders takes no position.
+        Optional<String> position = seen.filter(any -> call.reader().isReading());
+        return call.reader().read(caller.principal(), path, query, NO_BODY, position);
     }
 }
