@@ -34,7 +34,7 @@ class GroupsTest {
                     # certificates name their nodes
                     # begun after 0.4.0
                     money=1
-                    # ran alone in format 5
+                    # ran alone in format 6
                     """, Files.readString(directory.resolve("groups")));
             read(http, 7).expect(200).has("/value", "7");
             http.get("/v1/info").has("/groups/1/name", "metrics").has("/partitions/1/partition", "3001");

@@ -52,9 +52,16 @@ class OldIdsTest {
     @Test
     void filesAreSlimOnceAllNodesReadThemAndBothKindsAreRecalled() throws IOException {
         List<Feature<?>> features = List.of(new WalletFeature(), FormatFeature.ONLY);
-        Machine machine = new Machine(disk, AGEING, features).boot();
-        prepare(machine);
-        transfers(machine, 0, TRANSFERS);
+        Machine before = new Machine(disk, Limits.State.DEFAULT, features).boot();
+        prepare(before);
+        transfers(before, 0, TRANSFERS);
+        disk.kill();
+        disk.restart();
+        // A node that replays a log seals its ids before the cluster has raised the format.
+        Machine machine =
+                new Machine(disk, AGEING, features).withoutOtherPartitions().boot();
+        machine.time().settle();
+        assertTrue(disk.list(ARCHIVE).stream().anyMatch(name -> name.endsWith(".sealed")));
         assertTrue(disk.list(ARCHIVE).stream().noneMatch(name -> name.contains("slim")));
 
         machine.formatInUse(Shape.SLIM_FORMAT);
