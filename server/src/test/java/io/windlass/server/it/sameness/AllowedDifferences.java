@@ -28,7 +28,7 @@ final class AllowedDifferences {
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:\\d+");
 
     /** The programs have this word in the ids of their striped accounts. */
-    private static final String BANK = "bank";
+    static final String BANK = "bank";
 
     private final String table =
             ManualPages.read("partitions").split("## What may differ\n", 2)[1].split("\n## ", 2)[0];

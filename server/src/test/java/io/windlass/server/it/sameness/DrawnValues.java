@@ -109,6 +109,13 @@ final class DrawnValues {
                 && (isSpread || IN_BACKGROUND.matcher(item.toString()).find());
     }
 
+    /** Such a balance has the position of the stripe whose partition has logged last. */
+    private static boolean isStripedBalance(ObjectNode object) {
+        return object.path("account_id").asText().contains(AllowedDifferences.BANK)
+                && object.has("posted")
+                && object.has("position");
+    }
+
     private String alias(String name) {
         return "~" + name + "." + counts.merge(name, 1, Integer::sum) + "~";
     }
@@ -133,6 +140,9 @@ final class DrawnValues {
         if (value instanceof ObjectNode object) {
             if (RUNNING.stream().anyMatch(object::has) && isRacing(line, object)) {
                 RUNNING.stream().filter(object::has).forEach(balance -> object.set(balance, HIDDEN));
+            }
+            if (isSpread && isStripedBalance(object)) {
+                object.set("position", HIDDEN);
             }
             object.properties().forEach(one -> one.setValue(cleaned(line, one.getKey(), one.getValue())));
         } else if (value instanceof ArrayNode array) {
