@@ -77,10 +77,7 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
     }
 
     Endpoint<S> endpoint(String words) {
-        return feature.endpoints().stream()
-                .filter(endpoint -> words.equals(endpoint.method() + " " + endpoint.path()))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no endpoint " + words));
+        return live.endpoints.named(words);
     }
 
     /** Advances time and runs the commands that become due. */

@@ -46,11 +46,7 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, bo
 
     /** Calls {@code GET /v1/...} with names and values of fields. */
     public Answer call(String words, Object... fields) {
-        Endpoint<S> endpoint = feature.endpoints().stream()
-                .filter(one -> words.equals(one.method() + " " + one.path()))
-                .findFirst()
-                .orElseThrow();
-        return call(endpoint, fields);
+        return call(partitions.get(0).endpoints.named(words), fields);
     }
 
     /** Calls an endpoint that the feature need not list, such as one of an earlier release. */

@@ -53,6 +53,8 @@ public final class LiveRun<S> {
     final S decided;
     private final S readOnly;
     final S committed;
+    final EndpointIndex<S> endpoints;
+    private Optional<SharedTable> published = Optional.empty();
     private final List<Entry> log = new ArrayList<>();
     private final ArrayDeque<Integer> sealed = new ArrayDeque<>();
 
@@ -101,6 +103,7 @@ public final class LiveRun<S> {
         this.partition = partition;
         this.ages = ages;
         this.feature = feature;
+        this.endpoints = new EndpointIndex<>(feature);
         this.messages = new Messages<>(feature);
         this.tables = tables;
         this.aged = new Aged(tables.ageing());
@@ -126,9 +129,12 @@ public final class LiveRun<S> {
         return log;
     }
 
-    /** The shared table that the edge would see. */
+    /** The shared table that the edge would see. As on a node, it is copied anew when its version changes. */
     public SharedTable shared() {
-        return SharingFeature.sharedOf(feature, committed);
+        if (published.isEmpty() || published.get().number() != SharingFeature.sharedNumberOf(feature, committed)) {
+            published = Optional.of(SharingFeature.sharedOf(feature, committed));
+        }
+        return published.get();
     }
 
     /** The commands that would bring another partition's shared tables up to date. */
