@@ -2,30 +2,18 @@ package io.windlass.server;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.windlass.edge.disk.FileDisk;
-import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.log.JournalReplay;
 import io.windlass.server.admin.NewKey;
-import io.windlass.server.config.FileLimit;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.HttpConfig;
 import io.windlass.server.config.NodeConfig;
-import io.windlass.server.config.Systems;
-import io.windlass.server.process.BuildInfo;
 import io.windlass.server.process.Hangup;
-import io.windlass.server.process.OwnName;
 import io.windlass.server.process.Systemd;
-import io.windlass.server.replica.ReplicaThreads;
-import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import io.windlass.server.settings.SettingsReader;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -66,31 +54,11 @@ public final class Main {
 
     private static void run(Supplier<Settings> reader) throws IOException, InterruptedException {
         Settings settings = reader.get();
-        FileDisk disk = disk(Path.of(settings.text(Setting.DATA_DIR)), settings.count(Setting.DISK_RESERVE_BYTES));
+        FileDisk disk = NodeStart.disk(settings);
         // Two threads that initialize the same classes could wait for each other.
         LOADING_FEATURES.join();
         NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
-        LOG.info("{}", BuildInfo.OWN);
-        LOG.info("starting; settings: {}", settings.changes());
-        LOG.info("limits: {}", JsonWriter.write(config.allLimits()));
-        warnOfFewFiles(settings, config);
-        if (config.memory().limit() > config.memory().heapBytes()) {
-            LOG.warn("the limits of memory add up to more than the heap: lower memory.tables," + " or raise the heap");
-        }
-        if (config.systems().has(Systems.Name.PAYMENTS)
-                && config.payments().hasSandbox()
-                && !config.http().keys().isEmpty()) {
-            LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
-        }
-        List<Integer> stored = GroupCounts.partitions(disk);
-        List<String> torn = JournalReplay.torn(disk);
-        torn.forEach(journal -> LOG.warn("{} is cut: its last write was interrupted, or is damaged", journal));
-        JournalReplay.salvage(disk, journal -> ReplicaThreads.logs(journal, stored));
-        if (config.peers().listenHost().isPresent()) {
-            OwnName.await(config.peers().listenHost().get());
-        }
-        Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
-        node.journalsCut(torn.size());
+        Node node = NodeStart.node(settings, config, disk, Features::with, lastLine -> end(FAILED, lastLine));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> exit(node), "stop"));
         if (!Hangup.handle(() -> reload(node, reader))) {
             LOG.info("SIGHUP is ignored, as under nohup: new http.keys need a restart");
@@ -114,38 +82,6 @@ public final class Main {
             node.access().reload(HttpConfig.keys(reader.get()));
         } catch (SettingsException e) {
             LOG.error("the old keys stay: {}", e.getMessage());
-        }
-    }
-
-    private static FileDisk disk(Path directory, long reserveBytes) throws IOException {
-        try {
-            return FileDisk.open(directory, FileDisk.FILL_BYTES_PER_SECOND, reserveBytes);
-        } catch (FileSystemException e) {
-            String reason = e.getReason() == null ? "permission denied" : e.getReason();
-            String remedy = e instanceof AccessDeniedException && Files.isDirectory(directory)
-                    ? "give it to this user with chown -R " + System.getProperty("user.name")
-                    : "set data.dir to one that this user may write to";
-            throw new IOException(
-                    "cannot write to the data directory "
-                            + directory.toAbsolutePath().normalize()
-                            + " ("
-                            + reason
-                            + "): " + remedy,
-                    e);
-        }
-    }
-
-    private static void warnOfFewFiles(Settings settings, NodeConfig config) {
-        int connections = config.http().settings().sizes().connections();
-        if (connections == config.memory().connections() && connections < HttpConfig.connections(settings)) {
-            LOG.info("takes {} connections: more need a larger heap, or http.connections", connections);
-        } else if (connections < HttpConfig.connections(settings)) {
-            LOG.warn(
-                    "takes {} connections instead of http.connections={}: the process may open only"
-                            + " {} files. Raise that with ulimit -n, or LimitNOFILE of systemd",
-                    connections,
-                    HttpConfig.connections(settings),
-                    FileLimit.max());
         }
     }
 

@@ -89,7 +89,7 @@ final class Node {
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(config.loops().all()));
-        this.service = new NodeService(vertx);
+        this.service = new NodeService(vertx, config.clock());
         this.engines = new Engines(config, vertx, service);
         this.peers = config.peers()
                 .network(config.groups().counts())
@@ -101,6 +101,7 @@ final class Node {
         Pinning pinning = config.loops().isPinned() ? Pinning.on() : Pinning.off();
         this.machine = NodeResources.real(
                 storage.disk(),
+                config.clock(),
                 number -> config.money().numbers().contains(number) ? pinning : Pinning.off(),
                 this::link,
                 HazelcastDirectory.start(config.peers().directory(), registry),
@@ -291,7 +292,7 @@ final class Node {
     private Future<String> measureLoops() {
         int loops = config.loops().all();
         NodeMeters.registerProcess(registry, vertx, disk.root());
-        NodeMeters.countRefusals(registry, service);
+        NodeMeters.countRefusals(registry);
         return vertx.deployVerticle(() -> new LoopLag(registry), new DeploymentOptions().setInstances(loops));
     }
 

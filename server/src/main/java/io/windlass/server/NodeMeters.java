@@ -8,7 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.listener.TlsFiles;
-import io.windlass.edge.node.routing.NodeService;
+import io.windlass.edge.node.routing.FullCount;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.LowSpace;
@@ -36,8 +36,8 @@ final class NodeMeters {
         certificates(config).forEach(file -> CertificateMeters.register(registry, file));
     }
 
-    static void countRefusals(MeterRegistry registry, NodeService service) {
-        FunctionCounter.builder("windlass_overloaded", service, NodeService::timesFull)
+    static void countRefusals(MeterRegistry registry) {
+        FunctionCounter.builder("windlass_overloaded", FullCount.class, any -> FullCount.sum())
                 .description("Requests rejected because the node was overloaded")
                 .register(registry);
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.edge.access.KeySecret;
-import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -15,14 +14,11 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.field.Field;
-import io.windlass.server.config.GroupCounts;
-import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
-import io.windlass.server.settings.Setting;
-import io.windlass.server.settings.Settings;
+import io.windlass.server.it.harness.Launch;
 import io.windlass.server.systems.Features;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -57,7 +53,7 @@ class AuthorizationMatrixTest {
 
     private final Map<String, KeySecret> keys = new HashMap<>();
     private final HttpClient client = HttpClient.newHttpClient();
-    private Node node;
+    private LocalNode node;
     private int port;
 
     @BeforeEach
@@ -73,19 +69,13 @@ class AuthorizationMatrixTest {
                         .line());
             }
         }
-        Settings settings = new Settings(Map.of(
-                Setting.HTTP_PORT, "0",
-                Setting.BINARY_PORT, "0",
-                Setting.HTTP_KEYS, String.join(",", lines),
-                Setting.LOG_SEGMENT_BYTES, "16777216"));
-        FileDisk disk = FileDisk.open(directory);
-        node = new Node(NodeConfig.of(settings, new GroupCounts(disk)), disk, Features::with, cause -> {});
-        port = node.start().await();
+        node = new LocalNode(Launch.on(directory).with("http.keys=" + String.join(",", lines)));
+        port = node.client().base().getPort();
     }
 
     @AfterEach
     void stop() {
-        node.stop().await();
+        node.close();
     }
 
     @Test

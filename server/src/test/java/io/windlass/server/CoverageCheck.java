@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Fails for each event or answer that no test of a whole run has met. Its name keeps it out of Maven's own selection:
- * {@code scripts/test} runs it alone, after all others.
+ * {@code scripts/test --full} runs it alone, after all others.
  */
 class CoverageCheck {
     @TestFactory

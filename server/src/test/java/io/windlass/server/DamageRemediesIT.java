@@ -66,7 +66,8 @@ class DamageRemediesIT {
                 flow.run(owner, "a");
                 Await.untilAsserted(() -> flow.verify(owner, "a"));
             }
-            for (Got refusal : List.of(owner.get("/v1/accounts/a0"), user.get("/v1/topics"))) {
+            for (Got refusal :
+                    List.of(owner.plain().get("/v1/accounts/a0"), user.plain().get("/v1/topics"))) {
                 assertTrue(refusal.expect(503).body().contains("journal/money-0"), refusal::body);
             }
             for (String marker : List.of("partitions/1/incomplete", "partitions/2/incomplete")) {
@@ -91,7 +92,7 @@ class DamageRemediesIT {
         try (LocalNode node = new LocalNode(directory, settings)) {
             owner(node.client()).get("/v1/topics").expect(200);
             Client user = as(node.client(), key);
-            assertTrue(user.get("/v1/topics").expect(503).body().contains(SEGMENT));
+            assertTrue(user.plain().get("/v1/topics").expect(503).body().contains(SEGMENT));
             flip(directory.resolve(SEGMENT), "giller-7");
             Await.untilAsserted(() -> user.get("/v1/topics").expect(401));
         }
@@ -139,7 +140,7 @@ class DamageRemediesIT {
             flip(data.resolve("journal/money-0"), "the-last");
         }
         try (RunningServer server = launch.startReady()) {
-            assertTrue(server.client().get(path).expect(503).body().contains("damaged log"));
+            assertTrue(server.client().plain().get(path).expect(503).body().contains("damaged log"));
             assertTrue(server.client().get("/metrics").body().contains("journal_cuts_total " + (partitions - 1)));
         }
     }
@@ -206,6 +207,7 @@ class DamageRemediesIT {
             for (int node = 1; node <= 2; node++) {
                 flip(nodes.data(node).resolve(SEGMENT), FIRST);
                 String refusal = as(nodes.client(node), key)
+                        .plain()
                         .get("/v1/events")
                         .expect(503)
                         .body();
@@ -255,7 +257,7 @@ class DamageRemediesIT {
     }
 
     private static Client as(Client http, String key) {
-        return new Client(http.base(), http.http(), key);
+        return http.withKey(key);
     }
 
     private static void flip(Path path, String text) throws IOException {

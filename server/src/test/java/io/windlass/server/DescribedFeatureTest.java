@@ -5,15 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.BinaryClient;
-import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.record.rooms.RoomsFeature;
-import io.windlass.server.config.GroupCounts;
-import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
-import io.windlass.server.settings.Setting;
-import io.windlass.server.settings.Settings;
+import io.windlass.server.it.harness.Launch;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.net.URI;
@@ -21,9 +17,9 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,31 +36,25 @@ class DescribedFeatureTest {
     @TempDir
     private static Path directory;
 
-    private static Node node;
+    private static LocalNode node;
     private static Client http;
 
     @BeforeAll
     static void start() throws IOException {
-        Settings settings = new Settings(Map.of(
-                Setting.HTTP_PORT, "0",
-                Setting.BINARY_PORT, "0",
-                Setting.LOG_SEGMENT_BYTES, "16777216"));
-        FileDisk disk = FileDisk.open(directory);
-        node = new Node(
-                NodeConfig.of(settings, new GroupCounts(disk)),
-                disk,
+        node = new LocalNode(
+                Launch.on(directory),
                 (sets, friends, payments, paysUnowned) -> Stream.<Feature<?>>concat(
                                 Features.with(sets, friends, payments, paysUnowned).stream(),
                                 Stream.of(new RoomsFeature()))
                         .toList(),
-                cause -> {});
-        http = new Client(URI.create("http://127.0.0.1:" + node.start().await()));
+                UnaryOperator.identity());
+        http = node.client();
         http.put(HOTEL + "/rooms/double", "{\"count\":9,\"price\":120.50}").expect(200);
     }
 
     @AfterAll
     static void stop() {
-        node.stop().await();
+        node.close();
     }
 
     @Test

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flips a bit in every file of a data directory that has all systems. */
+@Tag("full")
 class EveryFileIT {
     private static final List<String> SMALL = List.of(
             "ids.hot=100",
@@ -88,7 +89,7 @@ class EveryFileIT {
                         .allMatch(report::contains),
                 report);
         try (LocalNode node = new LocalNode(data, SMALL)) {
-            Client http = node.client();
+            Client http = node.client().plain();
             Await.until(() -> damaged(data), left -> left.stream().allMatch(path -> path.endsWith(FileKind.LOSS)));
             assertTrue(http.get(SAMPLES).at("/warnings/0").contains("damaged"));
             VerbRun.of(backup).refused(3, "accept the loss and delete");
@@ -161,7 +162,7 @@ class EveryFileIT {
                         round.test("placement/current"),
                         Restore.cluster(new FileView(data)).isEmpty());
                 nodes.start(3);
-                Client http = nodes.client(3);
+                Client http = nodes.client(3).plain();
                 Await.until(() -> damaged(data), List::isEmpty);
                 Await.untilAsserted(() -> {
                     http.get("/health/ready").expect(200);

@@ -1,26 +1,20 @@
 package io.windlass.server;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.vertx.core.Future;
 import io.windlass.base.client.FreePort;
-import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.node.Limits;
-import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.it.harness.Client;
-import io.windlass.server.settings.SettingsReader;
+import io.windlass.server.it.harness.Launch;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** A node in the process of a test, with a fuse in each group and an HTTP port of its own. */
 public final class FusedNode implements AutoCloseable {
@@ -29,25 +23,21 @@ public final class FusedNode implements AutoCloseable {
     final Fuse money = new Fuse(PartitionGroup.MONEY);
     final Fuse live = new Fuse(GroupKind.LIVE.groupName());
     public final Fuse metrics = new Fuse(GroupKind.METRICS.groupName());
-    private final List<String> ends = new CopyOnWriteArrayList<>();
-    private final Node node;
-    private final Future<Integer> port;
+    private final LocalNode node;
 
     /** Begins to start one; {@code settings} are {@code key=value}. */
     public FusedNode(Path directory, String... settings) throws IOException {
-        FileDisk disk = FileDisk.open(directory);
-        List<String> arguments = new ArrayList<>();
-        arguments.addAll(List.of("--set", "http.port=0", "--set", "binary.port=0"));
-        for (String setting : settings) {
-            arguments.addAll(List.of("--set", setting));
-        }
-        NodeConfig plan =
-                NodeConfig.of(new SettingsReader().arguments(arguments).settings(), new GroupCounts(disk));
-        node = new Node(impatient(plan), disk, (sets, friends, payments, paysUnowned) -> features(), ends::add);
-        port = node.start();
+        this(directory, FusedNode::impatient, settings);
     }
 
-    /** Begins to start three that keep the same data, each with a directory of its own. */
+    private FusedNode(Path directory, UnaryOperator<NodeConfig> change, String... settings) throws IOException {
+        node = new LocalNode(
+                Launch.on(directory).with(List.of(settings)),
+                (sets, friends, payments, paysUnowned) -> features(),
+                change);
+    }
+
+    /** Begins to start three that keep the same data. Their commands wait as usual, which outlasts an election. */
     public static List<FusedNode> three(Path directory) throws IOException {
         List<String> names = List.of("a", "b", "c");
         List<String> places = new ArrayList<>();
@@ -57,21 +47,23 @@ public final class FusedNode implements AutoCloseable {
         List<FusedNode> nodes = new ArrayList<>();
         for (String name : names) {
             nodes.add(new FusedNode(
-                    directory.resolve(name), "node.id=" + name, "peers.nodes=" + String.join(",", places)));
+                    directory.resolve(name),
+                    UnaryOperator.identity(),
+                    "node.id=" + name,
+                    "peers.nodes=" + String.join(",", places)));
         }
         return nodes;
     }
 
-    /** Speaks HTTP to it, once it is ready. */
+    /** A plain client, once the node is ready. */
     public Client client() {
-        return new Client(URI.create("http://127.0.0.1:" + port.await()));
+        return node.client().plain();
     }
 
     /** Stops it; nothing that happened may have been a reason to end the process. */
     @Override
     public void close() {
-        node.stop().await();
-        assertEquals(List.of(), ends, "the process would have ended");
+        node.close();
     }
 
     private List<Feature<?>> features() {
@@ -114,6 +106,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.systems(),
                 plan.memory(),
                 plan.store(),
-                plan.tiles());
+                plan.tiles(),
+                plan.clock());
     }
 }

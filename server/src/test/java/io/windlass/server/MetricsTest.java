@@ -10,19 +10,13 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
-import io.windlass.edge.disk.FileDisk;
-import io.windlass.server.config.GroupCounts;
-import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Project;
 import io.windlass.server.manual.DeclaredMeters;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.ProcessMeters;
-import io.windlass.server.settings.Setting;
-import io.windlass.server.settings.Settings;
-import io.windlass.server.systems.Features;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,35 +56,18 @@ class MetricsTest {
     @TempDir
     private static Path directory;
 
-    private static final List<Node> NODES = new ArrayList<>();
+    private static final List<LocalNode> NODES = new ArrayList<>();
     private static String scraped;
 
     @BeforeAll
     static void start() throws IOException {
         String peers = "1=127.0.0.1:" + FreePort.next() + ",2=127.0.0.1:" + FreePort.next();
-        List<Future<Integer>> ports = new ArrayList<>();
         for (String name : List.of("1", "2")) {
-            FileDisk disk = FileDisk.open(directory.resolve(name));
-            Settings settings = new Settings(Map.of(
-                    Setting.HTTP_PORT,
-                    "0",
-                    Setting.BINARY_PORT,
-                    "0",
-                    Setting.NODE_ID,
-                    name,
-                    Setting.PEERS_NODES,
-                    peers,
-                    Setting.PEERS_TIMEOUT_MILLIS,
-                    "2000",
-                    Setting.LOG_SEGMENT_BYTES,
-                    "16777216"));
-            NodeConfig plan = NodeConfig.of(settings, new GroupCounts(disk));
-            Node node = new Node(plan, disk, Features::with, cause -> {});
-            NODES.add(node);
-            ports.add(node.start());
+            NODES.add(new LocalNode(
+                    Launch.on(directory.resolve(name)).with("node.id=" + name).with("peers.nodes=" + peers)));
         }
-        Future.all(ports).await();
-        Client client = new Client(URI.create("http://127.0.0.1:" + ports.get(0).result()));
+        List<Client> clients = NODES.stream().map(LocalNode::client).toList();
+        Client client = clients.get(0);
         client.get("/v1/accounts/nobody").expect(404);
         consume(client);
         System.gc();
@@ -98,11 +75,8 @@ class MetricsTest {
                 () -> client.get("/metrics").expect(200).body(),
                 text -> text.contains("jvm_gc_pause_seconds") && text.contains(READY));
         scraped += Await.until(
-                () -> ports.stream()
-                        .flatMap(port -> new Client(URI.create("http://127.0.0.1:" + port.result()))
-                                .get("/metrics")
-                                .body()
-                                .lines())
+                () -> clients.stream()
+                        .flatMap(one -> one.get("/metrics").body().lines())
                         .filter(line -> line.matches(".*windlass_queue_(lag|open|dead|delayed).*"))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining()),
@@ -150,7 +124,7 @@ class MetricsTest {
 
     @AfterAll
     static void stop() {
-        Future.all(NODES.stream().map(Node::stop).toList()).await();
+        Future.all(NODES.stream().map(LocalNode::stop).toList()).await();
     }
 
     @Test

@@ -1,29 +1,18 @@
 package io.windlass.server;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Future;
-import io.windlass.base.client.Await;
 import io.windlass.base.client.PortBlock;
-import io.windlass.edge.disk.FileDisk;
-import io.windlass.server.config.GroupCounts;
-import io.windlass.server.config.NodeConfig;
 import io.windlass.server.it.harness.Client;
-import io.windlass.server.settings.SettingsReader;
-import io.windlass.server.systems.Features;
+import io.windlass.server.it.harness.SeenPositions;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Real nodes named 1, 2, 3 and so on in the process of a test, connected on loopback. */
 public final class PlacedNodes implements AutoCloseable {
@@ -34,17 +23,12 @@ public final class PlacedNodes implements AutoCloseable {
     private final Path directory;
     private final List<String> settings = new ArrayList<>();
     private final List<String> places = new ArrayList<>();
-    private final Map<Integer, Running> running = new TreeMap<>();
-    private final List<String> ends = new CopyOnWriteArrayList<>();
-
-    private record Running(Node node, Future<Integer> port) {}
+    private final Map<Integer, LocalNode> running = new TreeMap<>();
+    private final SeenPositions seen = new SeenPositions();
 
     /** Begins to start {@code nodes} nodes; {@code settings} are {@code key=value}. */
     public PlacedNodes(Path directory, int nodes, String... settings) throws IOException {
         this.directory = directory;
-        this.settings.addAll(List.of("http.port=0", "log.segment.bytes=1048576"));
-        // A busy machine stalls a loop for a second, which would close its links and fail the requests on them.
-        this.settings.add("peers.timeout.millis=2000");
         this.settings.addAll(List.of(settings));
         list(nodes);
         for (int node = 1; node <= nodes; node++) {
@@ -61,22 +45,14 @@ public final class PlacedNodes implements AutoCloseable {
 
     /** Begins to start a node; {@code further} settings win over the common ones. */
     public void start(int number, String... further) throws IOException {
-        Map<String, String> all = new LinkedHashMap<>();
-        Stream.of(
-                        settings,
-                        List.of("node.id=" + number, "peers.nodes=" + String.join(",", places)),
-                        List.of("binary.port=" + binaryPort(number), "queue.port=" + kafkaPort(number)),
-                        List.of(further))
-                .flatMap(List::stream)
-                .forEach(setting -> all.put(setting.substring(0, setting.indexOf('=')), setting));
-        List<String> arguments = all.values().stream()
-                .flatMap(setting -> Stream.of("--set", setting))
-                .toList();
-        FileDisk disk = FileDisk.open(data(number));
-        NodeConfig config =
-                NodeConfig.of(new SettingsReader().arguments(arguments).settings(), new GroupCounts(disk));
-        Node node = new Node(config, disk, Features::with, ends::add);
-        running.put(number, new Running(node, node.start()));
+        if (running.isEmpty()) {
+            seen.clear();
+        }
+        List<String> all = new ArrayList<>(settings);
+        all.addAll(List.of("node.id=" + number, "peers.nodes=" + String.join(",", places)));
+        all.addAll(List.of("binary.port=" + binaryPort(number), "queue.port=" + kafkaPort(number)));
+        all.addAll(List.of(further));
+        running.put(number, new LocalNode(data(number), all));
     }
 
     public int binaryPort(int number) {
@@ -89,7 +65,7 @@ public final class PlacedNodes implements AutoCloseable {
 
     /** Stops a node cleanly. */
     public void stop(int number) {
-        running.remove(number).node().stop().await();
+        running.remove(number).close();
     }
 
     /** The setting {@code peers.nodes} with only these nodes. */
@@ -99,11 +75,9 @@ public final class PlacedNodes implements AutoCloseable {
                 .collect(Collectors.joining(",", "peers.nodes=", ""));
     }
 
-    /** Speaks HTTP to a node, once it is ready. */
+    /** Speaks HTTP to a node, once it is ready. The client has seen what the others have. */
     public Client client(int number) {
-        Future<Integer> port = running.get(number).port();
-        Await.until(port::isComplete);
-        return new Client(URI.create("http://127.0.0.1:" + port.await()));
+        return running.get(number).client().sharing(seen);
     }
 
     /** The answer of a node to {@code GET /v1/cluster}. */
@@ -113,7 +87,7 @@ public final class PlacedNodes implements AutoCloseable {
 
     /** Whether a node has heard that it was removed. */
     public boolean isRemoved(int number) {
-        return running.get(number).node().removed().isComplete();
+        return running.get(number).isRemoved();
     }
 
     /** The data directory of a node. */
@@ -124,9 +98,9 @@ public final class PlacedNodes implements AutoCloseable {
     /** Stops all; nothing that happened may have been a reason to end a process. */
     @Override
     public void close() {
-        Future.join(running.values().stream().map(one -> one.node().stop()).toList())
-                .await();
-        ports.close();
-        assertEquals(List.of(), ends, "a process would have ended");
+        try (ports) {
+            Future.join(running.values().stream().map(LocalNode::stop).toList()).await();
+            running.values().forEach(LocalNode::close);
+        }
     }
 }

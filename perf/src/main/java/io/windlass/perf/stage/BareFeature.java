@@ -2,6 +2,7 @@ package io.windlass.perf.stage;
 
 import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -105,5 +106,10 @@ final class BareFeature<S> implements Published {
     @Override
     public <T extends SharedTable> T shared(Class<T> type) {
         return type.cast(SharingFeature.sharedOf(feature, committed));
+    }
+
+    @Override
+    public long timeNanos() {
+        return new SystemClock().epochNanos();
     }
 }

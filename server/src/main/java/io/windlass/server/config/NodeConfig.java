@@ -6,11 +6,13 @@ import io.windlass.edge.http.HttpSettings;
 import io.windlass.edge.kafkawire.WireSettings;
 import io.windlass.edge.listener.Address;
 import io.windlass.edge.node.hosting.PartitionSettings;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.resp.RespSettings;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.placement.ClusterMemory;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
@@ -48,6 +50,7 @@ import java.util.function.Supplier;
  * @param memory the division of the heap
  * @param store the object store of the archive, and scheduled backups
  * @param tiles where the console's maps get streets, if they do
+ * @param clock the time of events, requests and locations; credentials and samples use the system's time
  */
 public record NodeConfig(
         PeerConfig peers,
@@ -73,12 +76,17 @@ public record NodeConfig(
         Systems systems,
         MemoryBudget memory,
         StoreConfig store,
-        Optional<MapTiles> tiles) {
+        Optional<MapTiles> tiles,
+        Clock clock) {
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
     private static final int IDS_SEALED_MAX = 1 << 26;
 
     public static NodeConfig of(Settings given, GroupCounts counts) throws IOException {
+        return of(given, counts, new SystemClock());
+    }
+
+    public static NodeConfig of(Settings given, GroupCounts counts, Clock clock) throws IOException {
         Settings settings = counts.isDrill() ? given.isolated() : given;
         Systems systems = Systems.of(settings);
         Groups groups = Groups.of(settings, counts, systems);
@@ -126,7 +134,8 @@ public record NodeConfig(
                 systems,
                 memory,
                 StoreConfig.of(settings, System.getenv()),
-                MapTiles.of(settings));
+                MapTiles.of(settings),
+                clock);
     }
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {

@@ -2,6 +2,7 @@ package io.windlass.server.replay;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.edge.http.endpoint.ListTable;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -110,6 +111,11 @@ final class PastBalances {
         @Override
         public <T extends SharedTable> T shared(Class<T> type) {
             throw new IllegalStateException("there is no shared table");
+        }
+
+        @Override
+        public long timeNanos() {
+            return new SystemClock().epochNanos();
         }
     }
 }

@@ -6,11 +6,11 @@ import io.windlass.edge.external.redis.RedisClient;
 import io.windlass.edge.external.redis.RedisPositions;
 import io.windlass.edge.external.redis.RedisSets;
 import io.windlass.edge.external.redis.RedisSink;
-import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.EventSink;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.server.config.GroupKind;
@@ -34,10 +34,12 @@ public final class Engines {
     private final Optional<RedisClient> redis;
     private final Optional<EventSink> mirror;
     private final QueueBackend queue;
+    private final Clock clock;
     private final Supplier<List<Integer>> partitions;
 
     /** Starts connecting in the background. */
     public Engines(NodeConfig config, Vertx vertx, NodeService service) {
+        this.clock = config.clock();
         this.partitions = () -> config.groups().of(GroupKind.LIVE).numbers();
         this.kafka = config.kafka()
                 .map(settings -> KafkaSink.start(vertx, settings))
@@ -83,7 +85,7 @@ public final class Engines {
     /** The Redis store of user locations, if Redis is configured and {@code isWanted}. */
     Optional<Positions> positions(Vertx vertx, boolean isWanted) {
         return redis.filter(client -> isWanted)
-                .<Positions>map(client -> new RedisPositions(vertx, client, new SystemClock(), POSITIONS));
+                .<Positions>map(client -> new RedisPositions(vertx, client, clock, POSITIONS));
     }
 
     public QueueBackend queue() {

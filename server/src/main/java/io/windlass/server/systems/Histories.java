@@ -8,7 +8,6 @@ import io.windlass.edge.locations.TrailMeters;
 import io.windlass.edge.locations.TrailPeers;
 import io.windlass.edge.locations.TrailPositions;
 import io.windlass.edge.locations.TrailStore;
-import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Positions;
@@ -75,7 +74,7 @@ final class Histories {
                 .toList();
         TrailStore common = new TrailStore(
                 vertx,
-                new SystemClock(),
+                config.clock(),
                 new TrailPeers(links.apply(PeerLink.LOCATIONS.number()), others),
                 directory,
                 days,
@@ -88,13 +87,13 @@ final class Histories {
                 new TrailHolders(node, others, numbers, this::holders, () -> wholeFrom.getAsInt()),
                 links.apply(PeerLink.PARTITION_LOCATIONS.number()),
                 directory,
-                (peers, own) -> new TrailStore(vertx, new SystemClock(), peers, own, days, share, meters));
+                (peers, own) -> new TrailStore(vertx, config.clock(), peers, own, days, share, meters));
     }
 
     /** The last locations in {@code trails}, for a new leader. */
     Positions lastPlaces(Optional<PlacedTrails> trails) {
         long freshNanos = config.friends().rules().inactiveNanos();
-        return trails.<Positions>map(store -> new TrailPositions(store, new SystemClock(), freshNanos))
+        return trails.<Positions>map(store -> new TrailPositions(store, config.clock(), freshNanos))
                 .orElse(Positions.NONE);
     }
 }

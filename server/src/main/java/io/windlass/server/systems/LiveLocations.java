@@ -7,7 +7,6 @@ import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.external.kafka.KafkaTrails;
 import io.windlass.edge.locations.PlacedTrails;
 import io.windlass.edge.locations.TrailStore;
-import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.edge.node.signals.LiveMeters;
 import io.windlass.edge.node.signals.SignalRoutes;
@@ -103,7 +102,7 @@ public final class LiveLocations {
                 config.peers().node(),
                 new SecureRandom().nextInt(),
                 links.apply(PeerLink.SIGNALS.number()),
-                new SystemClock());
+                config.clock());
         service.desks().join(network, features);
     }
 

@@ -49,7 +49,8 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
                 meters.map(all -> all.counting(outside)).orElse(outside));
         var feeds = Engines.find(features, WebhooksFeature.class)
                 .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
-        var lag = Engines.find(features, QueueFeature.class).map(queue -> new QueueMeters(queue, registry));
+        var lag = Engines.find(features, QueueFeature.class)
+                .map(queue -> new QueueMeters(queue, service::timeNanos, registry));
         lag.ifPresent(all -> vertx.setPeriodic(QueueMeters.PERIOD_MILLIS, timer -> all.refresh(service)));
         service.whenHosted(partition -> {
             effects.serve(partition);

@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.queue.QueueFigure;
@@ -21,19 +20,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /** The meters of consumer groups and delayed messages in the logs that this node leads. */
 final class QueueMeters {
     static final long PERIOD_MILLIS = 5_000;
 
     private final QueueFeature queue;
+    private final LongSupplier timeNanos;
     private final MeterRegistry registry;
     private final Map<Kind, MultiGauge> gauges = new EnumMap<>(Kind.class);
     private final Map<PartitionVerticle, Map<QueueFigure, Long>> logs = new ConcurrentHashMap<>();
     private volatile Map<QueueFigure, Long> values = Map.of();
     private volatile List<SpreadReaders.Reading> readers = List.of();
 
-    QueueMeters(QueueFeature queue, MeterRegistry registry) {
+    QueueMeters(QueueFeature queue, LongSupplier timeNanos, MeterRegistry registry) {
+        this.timeNanos = timeNanos;
         this.queue = queue;
         this.registry = registry;
         gauge(LAG, "windlass_queue_lag_messages", "Undelivered and open messages of a group");
@@ -101,7 +103,7 @@ final class QueueMeters {
         return MultiGauge.Row.of(
                 figure.kind() == DELAYED ? tags : tags.and("group", figure.group()),
                 () -> figure.kind() == OLDEST
-                        ? Math.max(0, new SystemClock().epochNanos() - values.getOrDefault(figure, Long.MAX_VALUE))
+                        ? Math.max(0, timeNanos.getAsLong() - values.getOrDefault(figure, Long.MAX_VALUE))
                                 / 1_000_000_000
                         : values.getOrDefault(figure, 0L));
     }

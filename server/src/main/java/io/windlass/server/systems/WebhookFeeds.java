@@ -3,7 +3,6 @@ package io.windlass.server.systems;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.webhooks.WebhookFeed;
 import io.windlass.features.webhooks.WebhookTotals;
@@ -82,7 +81,7 @@ final class WebhookFeeds {
         }
 
         long lagSeconds() {
-            long nanos = new SystemClock().epochNanos() - Math.min(totals.oldestNanos(), stuckSinceNanos);
+            long nanos = service.timeNanos() - Math.min(totals.oldestNanos(), stuckSinceNanos);
             return Math.max(0, nanos / 1_000_000_000);
         }
 

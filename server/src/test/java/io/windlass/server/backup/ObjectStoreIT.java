@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and the archive in a real S3 service, also while that does not answer. */
 @Tag("s3")
+@Tag("full")
 class ObjectStoreIT {
     private static final int TRANSFERS = 14_000;
     private static final int DESCRIPTION = 200;

@@ -99,9 +99,7 @@ class RevokedRightsTest {
         try (PlacedNodes nodes = new PlacedNodes(place.resolve("cluster"), 2, SETTINGS.toArray(String[]::new))) {
             Client http = nodes.client(2);
             for (String one : ended) {
-                Await.until(
-                                () -> new Client(http.base(), http.http(), one).get("/v1/whoami"),
-                                got -> got.status() != 503)
+                Await.until(() -> http.withKey(one).get("/v1/whoami"), got -> got.status() != 503)
                         .expect(401);
             }
         }
@@ -143,7 +141,7 @@ class RevokedRightsTest {
     }
 
     private static Client as(LocalNode node, String credentials) {
-        return new Client(node.client().base(), node.client().http(), credentials);
+        return node.client().withKey(credentials);
     }
 
     private static String key(Client owner) {

@@ -108,8 +108,7 @@ class ShipmentTest {
 
     @Test
     void aNewLeaderContinuesTheShippedLogAndReportsItsLag() throws IOException {
-        String[] settings =
-                shipping("systems=wallet", "peers.timeout.millis=3000").toArray(String[]::new);
+        String[] settings = shipping("systems=wallet").toArray(String[]::new);
         try (PlacedNodes nodes = new PlacedNodes(place, 3, settings)) {
             List<Integer> running = new ArrayList<>(List.of(1, 2, 3));
             new Books(nodes.client(1)).open();

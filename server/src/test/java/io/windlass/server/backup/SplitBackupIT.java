@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups, restores and replays of a node whose money has split twice. */
+@Tag("full")
 class SplitBackupIT {
     private static final int ROUND = 60;
     private static final List<String> SETTINGS = List.of("systems=wallet", "snapshot.events=100");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers outlive a restore, and resume at the positions and offsets of writes that it has lost. */
+@Tag("full")
 class SurvivorsIT {
     private static final String MESSAGES = "/v1/topics/jobs/partitions/0/messages?offset=";
 

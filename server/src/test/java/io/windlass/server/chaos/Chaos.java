@@ -60,10 +60,10 @@ final class Chaos {
     void run(int cycles, Consumer<Chaos> whenDone) throws Exception {
         RunningServer server = launch().startReady();
         try (Load load = new Load(books, seed)) {
-            load.openAccounts(server.client());
+            load.openAccounts(server.client().plain());
             while (restartMillis.size() < cycles && findings().isEmpty()) {
                 int cycle = restartMillis.size();
-                List<Future<Order>> clients = load.start(server.client(), cycle);
+                List<Future<Order>> clients = load.start(server.client().plain(), cycle);
                 try (RudeClient rude = new RudeClient(List.of(doors(server)), seed + cycle)) {
                     int more = ANSWERS_MIN + random.nextInt(ANSWERS_MORE);
                     awaitAnswers(books.size() + more, clients);
@@ -75,11 +75,11 @@ final class Chaos {
                     killInTheMiddleOfTheStart();
                 }
                 server = restart();
-                load.resolve(clients, server.client());
-                look(server.client(), load);
+                load.resolve(clients, server.client().plain());
+                look(server.client().plain(), load);
                 whenDone.accept(this);
             }
-            Client last = server.client();
+            Client last = server.client().plain();
             books.entries().parallelStream().forEach(entry -> stands(last, entry));
         } finally {
             server.close();
@@ -125,7 +125,7 @@ final class Chaos {
     }
 
     private Doors doors(RunningServer server) {
-        Client http = server.client();
+        Client http = server.client().plain();
         int binary = Integer.parseInt(http.get("/v1/info").expect(200).at("/binary_port"));
         return new Doors(http.base().getPort(), binary, respPort);
     }

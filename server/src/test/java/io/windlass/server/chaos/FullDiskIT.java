@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node with a full disk refuses writes and keeps serving reads, even after a kill. It accepts
  * writes again as soon as there is space, and loses no answer.
  */
+@Tag("full")
 class FullDiskIT {
     private static final int MEBIBYTES = 9;
     private static final int BALLAST_MEBIBYTES = 3;
@@ -36,30 +38,30 @@ class FullDiskIT {
             Files.write(ballast, new byte[BALLAST_MEBIBYTES << 20]);
             List<Order> refused;
             try (RunningServer server = launch().startReady()) {
-                salaries.openAccounts(server.client());
-                refused = salaries.untilFull(server.client());
-                readsAndRefuses(server.client(), refused.get(0));
+                salaries.openAccounts(server.client().plain());
+                refused = salaries.untilFull(server.client().plain());
+                readsAndRefuses(server.client().plain(), refused.get(0));
                 Files.delete(ballast);
                 writesAgain(server, refused);
-                nothingIsLost(server.client());
-                refused = salaries.untilFull(server.client());
+                nothingIsLost(server.client().plain());
+                refused = salaries.untilFull(server.client().plain());
                 server.kill();
             }
             try (RunningServer server = launch().startReady()) {
-                readsAndRefuses(server.client(), refused.get(0));
+                readsAndRefuses(server.client().plain(), refused.get(0));
                 server.kill();
             }
             try (RunningServer server = launch().startReady()) {
-                readsAndRefuses(server.client(), refused.get(0));
+                readsAndRefuses(server.client().plain(), refused.get(0));
                 disk.resize(2 * MEBIBYTES);
                 writesAgain(server, refused);
-                nothingIsLost(server.client());
+                nothingIsLost(server.client().plain());
             }
         }
     }
 
     private Launch launch() {
-        return Launch.on(mount.resolve("data")).with("log.segment.bytes=1048576");
+        return Launch.on(mount.resolve("data")).asProcess().with("log.segment.bytes=1048576");
     }
 
     private void readsAndRefuses(Client http, Order refused) {
@@ -80,10 +82,11 @@ class FullDiskIT {
     }
 
     private void writesAgain(RunningServer server, List<Order> refused) {
-        Got got = Await.until(() -> salaries.pay(server.client(), refused.get(0)), answer -> answer.status() != 507);
+        Got got = Await.until(
+                () -> salaries.pay(server.client().plain(), refused.get(0)), answer -> answer.status() != 507);
         got.expect(200);
         for (Order order : refused.subList(0, Math.min(SENT_AGAIN, refused.size()))) {
-            salaries.pay(server.client(), order).expect(200);
+            salaries.pay(server.client().plain(), order).expect(200);
         }
         assertTrue(server.isAlive(), server::stderr);
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is lost, nothing is done twice. {@code -Dwindlass.kills=N} sets the number of kills.
  */
 @Tag("seeded")
+@Tag("full")
 class KillIT {
     private static final int KILLS = Integer.getInteger("windlass.kills", 3);
     private static final int KILLS_FOR_SEGMENTS = 50;

@@ -39,15 +39,15 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
             launch = launch.with(setting);
         }
         try (RunningServer server = launch.startReady();
-                Payers payers = new Payers(server.client())) {
+                Payers payers = new Payers(server.client().plain())) {
             Await.until(() -> payers.answers() >= 2 * answersMin);
             payers.takeP99Micros();
             Await.until(() -> payers.answers() >= answersMin);
             long idle = payers.takeP99Micros();
             report.accept("system=none p99_us=" + idle);
-            List<Flood> floods = new Floods(server.client(), redisPort).all();
+            List<Flood> floods = new Floods(server.client().plain(), redisPort).all();
             for (Flood flood : floods) {
-                report.accept(flood(flood, payers, idle, server.client()));
+                report.accept(flood(flood, payers, idle, server.client().plain()));
             }
             for (Flood flood : floods) {
                 Await.until(() -> flood.request().test(Integer.MAX_VALUE));

@@ -34,9 +34,9 @@ class OverloadIT {
 
     @Test
     void aFullNodeRefusesWhatItCannotTakeAndServesEverybodyInTheEnd() throws Exception {
-        Launch launch = Launch.on(data).with("inbox.commands=4").with("http.loops=2");
+        Launch launch = Launch.on(data).asProcess().with("inbox.commands=4").with("http.loops=2");
         try (RunningServer server = launch.startReady()) {
-            Client http = server.client();
+            Client http = server.client().plain();
             salaries.openAccounts(http);
             List<Order> waiting = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {

@@ -11,6 +11,7 @@ import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.LocalNode;
+import io.windlass.server.it.harness.LeaderTimeout;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster's life by the verbs alone. Host n has the address 127.0.0.(n + 1). */
+@Tag("full")
 class ClusterVerbsIT {
     private static final String TRANSFER = "{\"from_account\":\"bank\",\"to_account\":\"ann\",\"amount\":\"1.00\","
             + "\"currency\":\"USD\",\"transaction_id\":\"%s\"}";
@@ -66,7 +68,7 @@ class ClusterVerbsIT {
                         "--set=psp=none",
                         "--set=backup.to=" + directory.resolve("backups"),
                         "--set=backup.log.seconds=10",
-                        "--set=peers.timeout.millis=1500")
+                        "--set=peers.timeout.millis=" + LeaderTimeout.MILLIS)
                 .done()
                 .output()
                 .lines()

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs that call a node, against one whose keys come from a file and that lacks systems. */
+@Tag("full")
 class CommandIT {
     @TempDir
     private static Path directory;
@@ -40,7 +42,7 @@ class CommandIT {
                 .with("systems=hotel,places")
                 .with("psp=none")
                 .startReady();
-        http = new Client(node.client().base(), node.client().http(), owner.getString("key"));
+        http = node.client().withKey(owner.getString("key"));
         variables = Map.of("WINDLASS_TARGET", http.base().getAuthority(), "WINDLASS_KEY_FILE", key.toString());
     }
 
@@ -68,7 +70,7 @@ class CommandIT {
                 .done()
                 .json();
         String id = key.getString("key_id");
-        Client till = new Client(http.base(), http.http(), key.getString("key"));
+        Client till = http.withKey(key.getString("key"));
         till.get("/v1/accounts").expect(200);
         String listed = run("keys").done().output();
         assertTrue(listed.matches("(?s)ID .*" + id + " +till\\? +0 +- +wallet:read.*"), listed);

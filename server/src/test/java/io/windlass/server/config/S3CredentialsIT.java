@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One loopback server stands in for S3, STS, and the metadata services of instances and containers. The client runs
  * in a process whose whole environment and home the test makes, so it finds no real credentials and no real service.
  */
+@Tag("full")
 class S3CredentialsIT {
     private static final String ROLE = """
             {"AccessKeyId":"%s","SecretAccessKey":"s","Token":"t","Expiration":"2999-01-01T00:00:00Z"}""";

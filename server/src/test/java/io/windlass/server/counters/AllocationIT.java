@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The bytes that a real node allocates. One request is in flight at a time, so frames have a fixed size. Each test has
  * its own node, so that it counts no background work of another.
  */
+@Tag("alone")
 class AllocationIT {
     private static final int BATCH = 1_000;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A fetch reads only its own bytes, and leaves them in the mapping. Each frame also has a batch of a neighbour. */
 @Tag("queue")
+@Tag("alone")
 class FetchCostIT {
     private static final String TOPIC = "/v1/topics/clicks";
     private static final int BATCHES = 40;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts at the ports of three simulated nodes, where no count depends on the machine. */
@@ -54,6 +55,7 @@ class ReplicationCostTest {
     }
 
     @Test
+    @Tag("alone")
     void anIdleSecond() {
         start(12);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo against a real node. */
+@Tag("full")
 class DemoIT {
     private static final int LINES = 3_000;
 

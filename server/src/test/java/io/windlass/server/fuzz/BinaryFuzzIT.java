@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends corrupt frames of the binary protocol. Each must be answered or close its connection, and
  * must leave the node unaffected.
  */
+@Tag("full")
 class BinaryFuzzIT {
     private static final int FRAMES = Integer.getInteger("windlass.fuzz.frames", 2_000);
     private static final int HEADER_BYTES = 32;
@@ -49,7 +51,7 @@ class BinaryFuzzIT {
 
     @BeforeAll
     static void start() throws IOException {
-        server = Launch.on(data).startReady();
+        server = Launch.on(data).asProcess().startReady();
         port = Purse.port(server);
         server.client().put("/v1/accounts/bank", account("external")).expect(201);
         server.client().put("/v1/accounts/alice", account("customer")).expect(201);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dwindlass.fuzz.seed=} and {@code -Dwindlass.fuzz.requests=} choose other requests.
  */
 @Tag("seeded")
+@Tag("full")
 class FuzzIT {
     private static final long SEED = Long.getLong("windlass.fuzz.seed", 20_261_122L);
     private static final int REQUESTS = Integer.getInteger("windlass.fuzz.requests", 2_500);
@@ -45,7 +46,7 @@ class FuzzIT {
 
     @BeforeAll
     static void start() throws IOException {
-        server = Launch.on(data).startReady();
+        server = Launch.on(data).asProcess().startReady();
         port = server.client().base().getPort();
         server.client().put("/v1/accounts/bank", account("external")).expect(201);
         server.client().put("/v1/accounts/alice", account("customer")).expect(201);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestFactory;
  * out: the kernel moves their rows to files, whatever the feature does.
  */
 @Tag("slow")
+@Tag("alone")
 class HeapContractTest {
     private static final int ROUNDS = 8;
     private static final int FILLED_ROUNDS = 90;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Imported books by value date, against the real hledger. */
 @Tag("wallet")
+@Tag("full")
 class MonthlyBooksIT {
     private static final List<String> OTHERS = List.of("income:sales", "expenses:rent", "expenses:food", "loan");
     private static final String GIRO = "/v1/accounts/giro";

@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,17 +26,31 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The commands of the README and of each page of the manual print what the page says. */
 class ManualIT {
     private static final int COMMANDS_MIN = 3;
+    private static final List<String> FIRST = List.of("README.md", "quick-start.md");
 
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @Execution(ExecutionMode.CONCURRENT)
-    @MethodSource("pagesWithCommands")
+    @MethodSource("firstPages")
+    void theFirstCommandsOfANewUserPrintWhatThePageSays(Path page) throws Exception {
+        run(page);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @Tag("full")
+    @Execution(ExecutionMode.CONCURRENT)
+    @MethodSource("otherPages")
     void theCommandsPrintWhatThePageSays(Path page) throws Exception {
+        run(page);
+    }
+
+    private void run(Path page) throws Exception {
         String text = Files.readString(page);
         try (Workplace workplace = new Workplace(directory)) {
             assumeTrue(workplace.hasCurl(), "curl is missing or has no --json (7.82 and newer)");
+            workplace.useCalendarOf(text);
             workplace.savePrograms(text);
             for (Session.Step step : Session.of(text)) {
                 String printed = workplace.run(step.command());
@@ -43,7 +59,15 @@ class ManualIT {
         }
     }
 
-    static List<Named<Path>> pagesWithCommands() throws IOException {
+    static Stream<Named<Path>> firstPages() throws IOException {
+        return pagesWithCommands().stream().filter(page -> FIRST.contains(page.getName()));
+    }
+
+    static Stream<Named<Path>> otherPages() throws IOException {
+        return pagesWithCommands().stream().filter(page -> !FIRST.contains(page.getName()));
+    }
+
+    private static List<Named<Path>> pagesWithCommands() throws IOException {
         List<Named<Path>> pages = new ArrayList<>();
         for (Path page : ManualPages.all()) {
             if (!Session.of(Files.readString(page)).isEmpty()) {
@@ -51,8 +75,11 @@ class ManualIT {
             }
         }
         assertTrue(pages.size() >= COMMANDS_MIN, () -> "only these have commands: " + pages);
+        assertTrue(pages.stream().map(Named::getName).toList().containsAll(FIRST), pages::toString);
         String only = System.getProperty("windlass.page", "");
-        return pages.stream().filter(page -> page.getName().startsWith(only)).toList();
+        pages.removeIf(page -> !page.getName().startsWith(only));
+        assertFalse(pages.isEmpty(), () -> "no page with commands begins with " + only);
+        return pages;
     }
 
     @Test

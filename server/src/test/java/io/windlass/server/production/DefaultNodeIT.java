@@ -21,7 +21,7 @@ class DefaultNodeIT {
     @Test
     void everyMainFlowHasItsEffectOnceAndSurvivesAKill() throws IOException {
         for (int start = 0; start < 2; start++) {
-            try (RunningServer node = Launch.on(directory).startReady()) {
+            try (RunningServer node = Launch.on(directory).asProcess().startReady()) {
                 for (MainFlow flow : MainFlow.values()) {
                     String id = flow.name().toLowerCase(Locale.ROOT);
                     if (start > 0) {

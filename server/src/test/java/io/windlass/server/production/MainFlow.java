@@ -64,7 +64,7 @@ public enum MainFlow {
                     + "'orders':[{'order_id':'%1$s','seller_id':'%1$s','amount':'30.00',"
                     + "'currency':'USD'}]}";
             URI page = URI.create(ok(post(http, "/v1/payments", payment, id)).at("/checkout_url"));
-            Client buyer = new Client(http.base(), http.http(), "");
+            Client buyer = http.withKey("");
             ok(buyer.send("POST", page.getPath(), FORM, "card_number=4242424242424242"));
         }
 

@@ -11,6 +11,7 @@ import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.SeenPositions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -54,6 +55,7 @@ public final class ProductionCluster implements AutoCloseable {
     private final List<KeySecret> keys = Stream.generate(() -> KeySecret.draw(new SecureRandom()))
             .limit(TENANTS)
             .toList();
+    private final SeenPositions seen = new SeenPositions();
     private final Authority authority;
     private final HttpClient http;
     private final List<Launch> launches = new ArrayList<>();
@@ -115,6 +117,7 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** Starts all nodes with changed settings or another build, and waits until they are ready. */
     public void start(UnaryOperator<Launch> change) throws IOException {
+        seen.clear();
         for (int node : NODES) {
             begin(node, change);
         }
@@ -169,7 +172,7 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** A client with a key or a token. */
     public Client client(int node, String credentials) {
-        return new Client(address(node), http, credentials);
+        return new Client(address(node), http, credentials).sharing(seen);
     }
 
     /** A client that has no key. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A planted bug: a build that rounds fees down meets an order of 30.20 at 2.5%, whose fee was 0.76. */
 @Tag("payment")
+@Tag("full")
 class ChangedRoundingIT {
     private static final String PAYMENT = "verticles/payment/src/main/java/io/windlass/features/payment/";
     private static final String BALANCE = "/v1/sellers/s/balance";
@@ -84,7 +85,7 @@ class ChangedRoundingIT {
         try (RunningServer node = start(build, port)) {
             node.awaitError("stopped again for the same reason");
             assertTrue(node.stderr().contains("a rule has changed"), node::stderr);
-            Client http = new Client(URI.create("http://127.0.0.1:" + port));
+            Client http = new Client(URI.create("http://127.0.0.1:" + port)).plain();
             http.get(BALANCE).expect(503);
             String health = http.get("/health/ready").expect(503).body();
             assertTrue(health.contains("another digest at 1:"), health);

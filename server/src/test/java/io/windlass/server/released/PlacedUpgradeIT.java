@@ -175,11 +175,12 @@ class PlacedUpgradeIT {
     }
 
     private Client client(int node) {
-        return new Client(URI.create("http://127.0.0.1:" + ports.get(node - 1)));
+        return new Client(URI.create("http://127.0.0.1:" + ports.get(node - 1))).plain();
     }
 
     private Launch launch(int node) {
         return Launch.on(directory.resolve("node-" + node))
+                .asProcess()
                 .with("node.id=" + node)
                 .with("http.port=" + ports.get(node - 1))
                 .with("peers.nodes=" + peers)

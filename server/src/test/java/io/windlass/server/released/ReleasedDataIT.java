@@ -16,12 +16,13 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.harness.Splits;
-import io.windlass.server.production.Commands;
+import io.windlass.server.it.harness.WallClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -53,34 +54,34 @@ class ReleasedDataIT {
 
     @Test
     void theFirstFormatReadsAsItDid() throws IOException {
-        compare("/released/format-1", at("2026-12-22 05:00:00"), (path, answer) -> answer);
+        compare("/released/format-1", at("2026-12-22T05:00:00Z"), (path, answer) -> answer);
     }
 
     @Test
     void theSecondFormatReadsAsItDid() throws IOException {
-        compare("/released/format-2", at("2026-12-26 07:00:00"), ReleasedDataIT::converted);
+        compare("/released/format-2", at("2026-12-26T07:00:00Z"), ReleasedDataIT::converted);
     }
 
     @Test
     void theThirdFormatReadsAsItDid() throws IOException {
-        compare("/released/format-3", at("2026-12-29 05:30:00"), ReleasedDataIT::converted);
+        compare("/released/format-3", at("2026-12-29T05:30:00Z"), ReleasedDataIT::converted);
     }
 
     @Test
     void theFourthFormatReadsAsItDid() throws IOException {
-        compare("/released/format-4", at("2026-12-31 09:00:00"), ReleasedDataIT::lasting);
+        compare("/released/format-4", at("2026-12-31T09:00:00Z"), ReleasedDataIT::lasting);
     }
 
     @Test
     void theFifthFormatReadsAsItDid() throws IOException {
-        compare("/released/format-5", at("2027-01-03 18:15:00"), ReleasedDataIT::lasting);
+        compare("/released/format-5", at("2027-01-03T18:15:00Z"), ReleasedDataIT::lasting);
     }
 
     /** The node was restored from a backup, and killed with open Sagas. Its webhook lags, and a 410 has disabled it. */
     @Test
     void aKilledNodeOfTheFourthFormatFinishesItsSagasAndDeliveries() throws IOException {
         JsonNode answers = open("/released/format-4-killed");
-        Launch launch = at("2026-12-31 11:45:00")
+        Launch launch = at("2026-12-31T11:45:00Z")
                 .with("http.keys=" + answers.get("http.keys").asText());
         try (RunningServer server = start(launch);
                 TransferReceiver receiver = new TransferReceiver()) {
@@ -100,7 +101,7 @@ class ReleasedDataIT {
     @Test
     void aKilledNodeOfTheFifthFormatKeepsItsSecretsAndEndsWhatWaits() throws IOException {
         JsonNode answers = open("/released/format-5-killed");
-        Launch launch = at("2027-01-04 04:12:00")
+        Launch launch = at("2027-01-04T04:12:00Z")
                 .with("http.keys=" + answers.get("http.keys").asText());
         try (RunningServer server = start(launch);
                 TransferReceiver receiver = new TransferReceiver()) {
@@ -140,7 +141,7 @@ class ReleasedDataIT {
         JsonNode answers = open("/released/format-3-keys");
         String owner = answers.get("owner").asText();
         int port = Launch.freePort();
-        Launch launch = at("2026-12-29 10:11:00")
+        Launch launch = at("2026-12-29T10:11:00Z")
                 .with("http.keys=" + answers.get("http.keys").asText())
                 .with("resp.port=" + port);
         try (RunningServer server = start(launch);
@@ -252,20 +253,12 @@ class ReleasedDataIT {
     }
 
     private static Client client(RunningServer server, String key) {
-        return new Client(server.client().base(), server.client().http(), key);
+        return server.client().withKey(key);
     }
 
     /** A node that lives shortly after its data was written, or samples and messages would expire. */
     private Launch at(String time) {
-        String library = Commands.faketimeLibrary(data);
-        return Launch.on(data)
-                .under(
-                        "env",
-                        "TZ=UTC",
-                        "LD_PRELOAD=" + library,
-                        "FAKETIME=@" + time,
-                        "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                        "FAKETIME_FORCE_MONOTONIC_FIX=0");
+        return Launch.on(data).withVariable("TZ=UTC").at(WallClock.at(Instant.parse(time)));
     }
 
     /** Drops the node's port, and the rank in the answer to a repeated score. */
@@ -357,7 +350,7 @@ class ReleasedDataIT {
         open("/released/format-2");
         int port = Launch.freePort();
         Process mirror = Redis.server(other, port);
-        try (RunningServer server = start(at("2026-12-26 07:00:00").with("redis.server=redis://127.0.0.1:" + port));
+        try (RunningServer server = start(at("2026-12-26T07:00:00Z").with("redis.server=redis://127.0.0.1:" + port));
                 Redis redis = new Redis(port)) {
             Client http = server.client();
             for (int count : List.of(2, 4)) {

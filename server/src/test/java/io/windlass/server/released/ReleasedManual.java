@@ -53,6 +53,7 @@ final class ReleasedManual {
         List<Session.Step> steps = Session.of(pages.get(name));
         Map<String, String> differences = new TreeMap<>();
         try (Workplace workplace = new Workplace(directory)) {
+            workplace.useCalendarOf(pages.get(name));
             workplace.savePrograms(pages.get(name));
             if (data == NodeData.UPGRADED) {
                 workplace.useRelease(checkout);

@@ -21,6 +21,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,9 +158,10 @@ class UnownedDraftsIT {
     }
 
     private static String draft(Client hotel, String members) {
+        LocalDate night = LocalDate.now(ZoneOffset.UTC).plusYears(1);
         String body = """
-                {%s"hotel_id":"quay","room_type":"twin","check_in":"2030-03-01","check_out":"2030-03-02",
-                 "guest":{"name":"Guest"}}""".formatted(members);
+                {%s"hotel_id":"quay","room_type":"twin","check_in":"%s","check_out":"%s",
+                 "guest":{"name":"Guest"}}""".formatted(members, night, night.plusDays(1));
         return hotel.post("/v1/reservations/draft", body).expect(201).at("/reservation_id");
     }
 

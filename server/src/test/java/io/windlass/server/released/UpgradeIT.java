@@ -176,7 +176,7 @@ class UpgradeIT {
                 () -> {
                     for (int other : NODES) {
                         if (other != node) {
-                            cluster.client(other, OPERATOR).post("/v1/cluster/handover", "");
+                            cluster.client(other, OPERATOR).plain().post("/v1/cluster/handover", "");
                         }
                     }
                     return partitions(node).path(0).path("role").asText();
@@ -234,7 +234,7 @@ class UpgradeIT {
     private List<Client> serving(MainFlow flow) {
         return NODES.stream()
                 .filter(node -> flow.format() <= release.format() || upgraded.contains(node))
-                .map(node -> cluster.client(node, TENANT))
+                .map(node -> cluster.client(node, TENANT).plain())
                 .toList();
     }
 }

@@ -31,7 +31,7 @@ class WholeIdsIT {
             Splits.split(released.client(), "live", 2);
             released.terminate();
         }
-        try (var server = Launch.on(directory).startReady()) {
+        try (var server = Launch.on(directory).asProcess().startReady()) {
             assertEquals(1, putAll(server.client(), 200));
             Splits.split(server.client(), "live", 4);
             assertEquals(2, putAll(server.client(), 200));

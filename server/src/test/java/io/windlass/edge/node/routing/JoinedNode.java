@@ -26,6 +26,7 @@ import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.Pinning;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
@@ -93,7 +94,7 @@ final class JoinedNode implements AutoCloseable {
         this.name = name;
         this.directory = directory;
         this.disk = FileDisk.open(files);
-        this.service = new NodeService(vertx);
+        this.service = new NodeService(vertx, new SystemClock());
         this.leads = new CountDownLatch(groups.size());
         for (int number = 1; number <= groups.size(); number++) {
             partitions.add(partition(number, groups.get(number - 1), waitNanos));
@@ -195,7 +196,7 @@ final class JoinedNode implements AutoCloseable {
 
     /** Speaks HTTP to it. */
     Client client() {
-        return new Client(URI.create("http://127.0.0.1:" + http.port()));
+        return new Client(URI.create("http://127.0.0.1:" + http.port())).plain();
     }
 
     int binaryPort() {

@@ -62,6 +62,7 @@ final class Campaign implements AutoCloseable {
         this.customers = customers;
         this.orders = new Orders(seed, partitions);
         this.cluster = new Cluster(directory);
+        cluster.useDefaultLeaderTimeout();
         int relayPorts = cluster.base() + RELAY_PORTS;
         this.relay = new Relay(relayPorts, ports(PEER_PORTS));
         cluster.set("WINDLASS_CLUSTER_RELAY", Integer.toString(relayPorts));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dwindlass.chaos.seconds=N} sets how long.
  */
 @Tag("seeded")
+@Tag("full")
 class ClusterChaosIT {
     private static final int SECONDS = Integer.getInteger("windlass.chaos.seconds", 36);
     private static final Duration PERIOD = Duration.ofSeconds(4);

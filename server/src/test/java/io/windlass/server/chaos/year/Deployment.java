@@ -10,7 +10,9 @@ import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.LeaderTimeout;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.WallClock;
 import io.windlass.server.production.ProductionCluster;
 import io.windlass.server.released.Release;
 import java.io.IOException;
@@ -46,14 +48,14 @@ final class Deployment implements AutoCloseable {
 
     private static final List<String> ALONE =
             List.of("peers.nodes=", "peers.tls.certificate=", "peers.tls.key=", "peers.tls.authority=");
-    private static final List<String> TOGETHER = List.of("peers.timeout.millis=5000");
+    private static final List<String> TOGETHER = List.of("peers.timeout.millis=" + LeaderTimeout.MILLIS);
 
     private static final Duration START = Duration.ofMinutes(5);
     private static final Pattern ERROR = Pattern.compile(" ERROR |\\ba bug\\b");
 
     private final Path directory;
     private final ProductionCluster cluster;
-    private final ShiftedClock clock;
+    private final WallClock clock = WallClock.at(Instant.now());
     private final Map<Integer, RunningServer> running = new TreeMap<>();
     private final Set<String> errors = new TreeSet<>();
     private volatile List<Integer> members = List.of(1);
@@ -61,7 +63,6 @@ final class Deployment implements AutoCloseable {
     Deployment(Path directory) throws IOException, GeneralSecurityException {
         this.directory = directory;
         this.cluster = new ProductionCluster(directory);
-        this.clock = new ShiftedClock(directory);
     }
 
     ProductionCluster cluster() {
@@ -74,7 +75,7 @@ final class Deployment implements AutoCloseable {
 
     /** A client of each node, also of one that is down. */
     List<Client> clients(String key) {
-        return members.stream().map(node -> cluster.client(node, key)).toList();
+        return members.stream().map(node -> cluster.client(node, key).plain()).toList();
     }
 
     /** Moves the clock, and waits until every running node has the new time. */
@@ -82,7 +83,7 @@ final class Deployment implements AutoCloseable {
         clock.set(time);
         for (int node : running.keySet()) {
             keepLog(node);
-            Client operator = cluster.client(node, OPERATOR);
+            Client operator = cluster.client(node, OPERATOR).plain();
             Await.untilAsserted(() -> {
                 Got now = operator.get("/api/v1/query?query=time()");
                 assertTrue(now.json().at("/data/result/0").asLong() >= time.getEpochSecond(), now::body);
@@ -131,7 +132,7 @@ final class Deployment implements AutoCloseable {
     void kill(int node) throws IOException {
         running.get(node).kill();
         keepLog(node);
-        clock.release(running.remove(node).pid());
+        running.remove(node);
     }
 
     void loseDisk(int node) throws IOException {
@@ -141,7 +142,7 @@ final class Deployment implements AutoCloseable {
 
     void backUp(int node) throws Exception {
         BackupProcess.run(
-                        clock.prefix(),
+                        onTheClock(),
                         "--data",
                         data(node).toString(),
                         "--to",
@@ -155,7 +156,7 @@ final class Deployment implements AutoCloseable {
     void restore(int node) throws Exception {
         BackupProcess.run(
                         "restore",
-                        clock.prefix(),
+                        onTheClock(),
                         "--from",
                         backups(),
                         "--data",
@@ -178,12 +179,16 @@ final class Deployment implements AutoCloseable {
         }
     }
 
+    /** The beginning of a command line whose program sees the clock. */
+    private List<String> onTheClock() {
+        List<String> prefix = new ArrayList<>(List.of("env"));
+        clock.variables().forEach((name, value) -> prefix.add(name + "=" + value));
+        return prefix;
+    }
+
     private Launch configure(Launch production) {
-        List<String> prefix = new ArrayList<>(clock.prefix());
-        prefix.add("JDK_JAVA_OPTIONS=-Xmx1g");
         // Linux divides a busy machine among sessions.
-        prefix.add("setsid");
-        Launch launch = production.under(prefix.toArray(String[]::new));
+        Launch launch = production.at(clock).under("env", "JDK_JAVA_OPTIONS=-Xmx1g", "setsid");
         for (String setting : SETTINGS) {
             launch = launch.with(setting);
         }

@@ -65,6 +65,7 @@ record Footprint(long heapBytes, long tableBytes, Map<String, Long> rows, Map<St
         return deployment
                 .cluster()
                 .client(node, OPERATOR)
+                .plain()
                 .get("/metrics")
                 .expect(200)
                 .body();

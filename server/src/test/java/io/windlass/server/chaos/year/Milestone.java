@@ -84,7 +84,7 @@ enum Milestone {
 
     /** Another tenant runs the main flows, except those that need the real calendar or leave a rule running. */
     void runMainFlows(Deployment deployment) {
-        Client tenant = deployment.cluster().client(1, OTHER_TENANT);
+        Client tenant = deployment.cluster().client(1, OTHER_TENANT).plain();
         Set<MainFlow> flows = EnumSet.complementOf(EnumSet.of(MainFlow.HOTEL, MainFlow.HOTEL_CHANGE, MainFlow.METRICS));
         flows.forEach(flow -> flow.runToEnd(tenant, "month" + month));
         flows.forEach(flow -> flow.awaitEffect(tenant, "month" + month));

@@ -302,6 +302,7 @@ class AccessIT {
     }
 
     @Test
+    @Tag("full")
     void kcatAndKafkaPythonLogInAndAKeyThatOnlyWritesProduces() throws IOException {
         node.owner().put("/v1/topics/logs-web", "{\"partitions\":1}").expect(201);
         node.owner().put("/v1/topics/orders", "{\"partitions\":1}").expect(201);

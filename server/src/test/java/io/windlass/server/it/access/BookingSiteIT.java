@@ -11,6 +11,8 @@ import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +46,7 @@ class BookingSiteIT {
     }
 
     @Test
+    @Tag("full")
     void theScriptOfTheManualBooksWithAUsersToken(@TempDir Path profile) throws IOException {
         try (Browser browser = new Browser(profile)) {
             runScript("hotel.md", browser);
@@ -57,6 +60,7 @@ class BookingSiteIT {
     }
 
     @Test
+    @Tag("full")
     void theScriptOfTheManualFindsOpenBusinessesWithAUsersToken(@TempDir Path profile) throws IOException {
         String bar = "{\"name\":\"%s\",\"latitude\":48.2079,\"longitude\":16.3713,\"hours\":\"%s\"}";
         node.owner().put("/v1/businesses/a", bar.formatted("Shut", "closed")).expect(201);
@@ -71,6 +75,7 @@ class BookingSiteIT {
     }
 
     @Test
+    @Tag("full")
     void theScriptOfTheManualShowsFriendsWithAUsersToken(@TempDir Path profile) throws IOException {
         node.owner().put("/v1/users/ann/friends/ben", "{}").expect(201);
         String ben = "{\"locations\":[{\"user\":\"ben\",\"latitude\":%s,\"longitude\":127}]}";
@@ -89,6 +94,7 @@ class BookingSiteIT {
     }
 
     @Test
+    @Tag("full")
     void theScriptOfTheManualShowsRanksWithAUsersToken(@TempDir Path profile) throws IOException {
         String board = "/v1/leaderboards/chess";
         node.owner().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
@@ -145,8 +151,10 @@ class BookingSiteIT {
                 .expect(201);
         Client bo = node.token(node.owner(), "user=bo");
         Client cy = node.token(node.owner(), "user=cy");
+        LocalDate night = LocalDate.now(ZoneOffset.UTC).plusYears(1);
         String drafts = "/v1/reservations/draft";
-        String draft = "{'hotel_id':'h1','room_type':'bunk','check_in':'2031-01-01','check_out':'2031-01-02',"
+        String draft = "{'hotel_id':'h1','room_type':'bunk','check_in':'%s','check_out':'%s',"
+                .formatted(night, night.plusDays(1))
                 .concat("'rooms':6,'guest':{'name':'Bo'}}")
                 .replace('\'', '"');
         String id = bo.post(drafts, draft, "Idempotency-Key", "k").expect(201).at("/reservation_id");

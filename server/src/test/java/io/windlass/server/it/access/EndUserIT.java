@@ -192,7 +192,7 @@ class EndUserIT {
 
     @Test
     void aBusyUserExhaustsOnlyItsOwnRate() {
-        Client busy = node.token(node.owner(), "user=busy");
+        Client busy = node.token(node.owner(), "user=busy").plain();
         busy.post("/v1/users/busy/rate", "{\"rate\":99}").expect(403);
         send("POST /v1/users/busy/rate", "{'rate':1}").has("/rate", "1");
 

@@ -12,6 +12,7 @@ import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Redis;
+import io.windlass.server.it.harness.WallClock;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class EveryRouteIT {
 
     @BeforeAll
     static void start() throws IOException {
-        node = new KeyedNode(data, launch -> launch);
+        node = new KeyedNode(data, launch -> launch.at(WallClock.onAnOrdinaryDay()));
         routes = DescribedRoute.of(node.owner().get("/openapi.json").json());
         for (String action : ACTIONS) {
             KEYS.put(action, node.key(2, action));

@@ -64,7 +64,7 @@ class IdempotencyKeyIT {
     }
 
     private static Client as(String key) {
-        return new Client(node.client().base(), node.client().http(), key);
+        return node.client().withKey(key);
     }
 
     private static Client tenant(int number) {

@@ -108,6 +108,6 @@ class JwtUserIT {
     }
 
     private static Client as(String credentials) {
-        return new Client(node.client().base(), node.client().http(), credentials);
+        return node.client().withKey(credentials);
     }
 }

@@ -36,7 +36,7 @@ final class KeyedNode implements AutoCloseable {
 
     /** A client with a key or a token; without any if it is empty. */
     Client as(String credentials) {
-        return new Client(server.client().base(), server.client().http(), credentials);
+        return server.client().withKey(credentials);
     }
 
     /** The client of a new key on the log. */

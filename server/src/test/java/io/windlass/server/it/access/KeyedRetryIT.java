@@ -42,7 +42,7 @@ class KeyedRetryIT {
                 .orElseThrow()
                 .line();
         node = new LocalNode(data, List.of("http.keys=" + line));
-        owner = new Client(node.client().base(), node.client().http(), OWNER.text());
+        owner = node.client().withKey(OWNER.text());
         for (String name : List.of("a", "b", "c", "shop-a", "shop-b", "shop-c")) {
             owner.put("/v1/accounts/" + name, json("{'currency':'USD','kind':'external'}"))
                     .expect(201);
@@ -205,10 +205,7 @@ class KeyedRetryIT {
     @Test
     void aKeyWithAPrefixCannotCompareTheRequestsOfOthers() {
         String wish = json("{'name':'shops','grants':['wallet:write:shop']}");
-        Client shops = new Client(
-                owner.base(),
-                owner.http(),
-                owner.post("/v1/keys", wish).expect(201).at("/key"));
+        Client shops = owner.withKey(owner.post("/v1/keys", wish).expect(201).at("/key"));
         send("POST", TRANSFERS, order("a"), "secret").expect(200);
 
         for (String guess : List.of("24", "25")) {

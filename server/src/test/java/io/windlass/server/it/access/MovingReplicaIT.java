@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only replica of each partition moves to another node. */
+@Tag("full")
 class MovingReplicaIT {
     @Test
     @Tag("release")

@@ -28,10 +28,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with one replica of each partition: two of them lack whatever a request needs. */
+@Tag("full")
 class NoReplicaIT {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final String STRONG = "consistency=strong";

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams have the rows of the paged route. */
+@Tag("full")
 class PushedEventsIT {
     private static final List<String> ACCOUNTS = List.of("ann", "bob", "cy", "dee");
     private static final List<String> TYPES = List.of(
@@ -142,8 +144,8 @@ class PushedEventsIT {
             Client other = nodes.client(holder % 3 + 1);
             nodes.stop(holder);
             // The stream has been refused too by the time of the second answer.
-            other.get("/v1/events").expect(503);
-            other.get("/v1/events").expect(503);
+            other.plain().get("/v1/events").expect(503);
+            other.plain().get("/v1/events").expect(503);
             nodes.start(holder);
             Await.until(
                     () -> post(other, "/v1/transfers", leg("cy", "dee", "1")).status() == 200);

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Those who read whole logs get every event once, in the order of its account, across two splits. */
+@Tag("full")
 class SplitReadersIT {
     private static final int ACCOUNTS = 12;
     private static final int IDLE = 400;
@@ -163,7 +164,7 @@ class SplitReadersIT {
             String key = http.post("/v1/keys", "{\"name\":\"k\",\"grants\":[\"read\",\"write\",\"operate\"]}")
                     .expect(201)
                     .at("/key");
-            http = new Client(http.base(), http.http(), key);
+            http = http.withKey(key);
             for (int i = 0; i < 3; i++) {
                 http.post("/v1/keys", "{\"name\":\"k\",\"grants\":[\"wallet:read\"]}")
                         .expect(201);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node loses its peers and keeps its clients. */
+@Tag("full")
 class StaleNodeIT {
     private static final KeySecret OWNER = KeySecret.draw(new SecureRandom());
     private static final String KEYS = "http.keys="
@@ -61,6 +62,8 @@ class StaleNodeIT {
 
                 nodes.stop(2);
 
+                // That takes four leader timeouts, which is longer than a socket waits.
+                Await.until(() -> owner.get(ANN).body().contains(STALE));
                 assertTrue(binary.hasEnded());
             }
             assertEquals("1012 replica-behind", ofApp.closed.join());
@@ -167,6 +170,6 @@ class StaleNodeIT {
     }
 
     private static Client as(Client http, String key) {
-        return new Client(http.base(), http.http(), key);
+        return http.withKey(key).plain();
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes: money moves through each of them, and goes on when the leader is killed. */
+@Tag("full")
 class ClusterIT {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int TRANSFERS = 30;
@@ -59,7 +60,6 @@ class ClusterIT {
     @Tag("recovery")
     void anOperatorMovesLeadershipAndAStopGivesItAway() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
-            cluster.tolerateStalls();
             cluster.run("start");
             assertTrue(cluster.run("start").contains("node 1 is running already"));
             // given the preferred leader, so that no automatic handover is pending
@@ -91,7 +91,6 @@ class ClusterIT {
     void oneNodeLeadsAllMoneyAlsoAfterItsRestart() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", "3");
-            cluster.tolerateStalls();
             cluster.run("start");
             Await.until(() -> leaders(cluster), List.of(1, 1, 1)::equals);
             cluster.run("kill", "1");

@@ -60,7 +60,8 @@ class LoneGroupTest {
             nodes.start(3, WITH_QUEUE);
             List.of(2, 3).forEach(nodes::client);
 
-            String detail = nodes.client(2).get("/v1/topics/kept").expect(503).at("/detail");
+            String detail =
+                    nodes.client(2).plain().get("/v1/topics/kept").expect(503).at("/detail");
             assertTrue(detail.contains("queue may be on node 1"), detail);
 
             nodes.start(1, WITH_QUEUE);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Partitions are placed and moved among real nodes in one process. */
+@Tag("full")
 class PlacementIT {
     private static final String PARTITIONS = "groups.money.partitions=4";
     private static final int ACCOUNTS = 8;

@@ -54,7 +54,7 @@ class QuarantineIT {
             // when the replicas compare their rows
             first.post("/v1/transfers/batch", batch()).expect(200);
             // then that one says what it is, and nothing else
-            Client third = cluster.client(3);
+            Client third = cluster.client(3).plain();
             Await.untilAsserted(() -> third.get("/v1/audit/digest?partition=1").has("/quarantined", "true"));
             third.get("/v1/info").has("/partitions/0/role", "quarantined");
             third.get("/health/ready").expect(503);

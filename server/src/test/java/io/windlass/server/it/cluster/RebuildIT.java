@@ -28,7 +28,6 @@ class RebuildIT {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_PEERS_REPLICAS", "3");
             cluster.set("WINDLASS_LOG_SEGMENT_BYTES", "1048576");
-            cluster.tolerateStalls();
             cluster.run("start");
             Client http = cluster.client(1);
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
@@ -44,7 +43,7 @@ class RebuildIT {
             flip(cluster.data(1).resolve("partitions/1/00000000000000000001.log"), "the-first");
             flip(cluster.data(3).resolve(PartitionFiles.placement().directory() + "/replica"), "3/");
 
-            String refusal = pay(http, "the-first").expect(503).body();
+            String refusal = pay(http.plain(), "the-first").expect(503).body();
             assertTrue(refusal.contains("00000000000000000001.log"), refusal);
             Await.until(() -> cluster.leader() == 2);
             Await.untilAsserted(() -> cluster.client(2).get("/v1/cluster").has("/partitions/0/missing/0", "1"));

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Splits money while two clients pay, on one node and in clusters. */
+@Tag("full")
 class SplitIT {
     private static final int ACCOUNTS = 16;
     private static final String MONEY = "money";
@@ -111,9 +112,9 @@ class SplitIT {
                 .orElseThrow()
                 .line();
         try (PlacedNodes nodes = new PlacedNodes(directory, 1, "http.keys=" + line)) {
-            Client owner = new Client(nodes.client(1).base(), nodes.client(1).http(), secret.text());
+            Client owner = nodes.client(1).withKey(secret.text());
             Got other = owner.post("/v1/keys", KEY).expect(201);
-            Client revoked = new Client(owner.base(), owner.http(), other.at("/key"));
+            Client revoked = owner.withKey(other.at("/key"));
             Splits.split(owner, MONEY, 2);
             revoked.get("/v1/whoami").expect(200);
             owner.delete("/v1/keys/" + other.at("/key_id")).expect(200);
@@ -129,7 +130,8 @@ class SplitIT {
             nodes.client(3);
             nodes.stop(3);
             Await.until(
-                            () -> Splits.request(nodes.client(1), MONEY, 2).expect(503),
+                            () -> Splits.request(nodes.client(1).plain(), MONEY, 2)
+                                    .expect(503),
                             got -> got.body().contains("node 3 is down"))
                     .has("/code", "no-leader");
             nodes.start(3);

@@ -11,10 +11,12 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Splits;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dry run of a split. */
+@Tag("full")
 class SplitPriceIT {
     private static final int ACCOUNTS = 16;
     private static final String ACCOUNT = "{\"currency\":\"USD\",\"overdraft_limit\":\"1000.00\"}";

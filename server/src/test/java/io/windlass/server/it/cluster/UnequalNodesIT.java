@@ -33,7 +33,6 @@ class UnequalNodesIT {
     @Test
     void aSmallNodeLimitsWritesWhileItIsDownAndGetsNoReplicaThatItCannotHold() throws IOException {
         try (Cluster cluster = new Cluster(directory)) {
-            cluster.tolerateStalls();
             cluster.set("WINDLASS_SYSTEMS", "wallet");
             cluster.set("WINDLASS_PEERS_REPLICAS", "3");
             cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", "2");
@@ -93,8 +92,12 @@ class UnequalNodesIT {
 
             try (RunningServer small = node(3, peers, "96m").startReady()) {
                 small.awaitError("left: raise that node's heap");
-                assertTrue(
-                        small.client().get("/health/ready").expect(503).body().contains("raise that node's heap"));
+                assertTrue(small.client()
+                        .plain()
+                        .get("/health/ready")
+                        .expect(503)
+                        .body()
+                        .contains("raise that node's heap"));
                 second.kill();
                 Await.until(
                         () -> small.client().put("/v1/accounts/ann", ACCOUNT).status() < 300);
@@ -110,7 +113,6 @@ class UnequalNodesIT {
                 .with("node.id=" + id)
                 .with(peers)
                 .with("systems=wallet,leaderboards")
-                .with("peers.timeout.millis=5000")
                 .withVariable("JDK_JAVA_OPTIONS=-XX:+ExitOnOutOfMemoryError -Xmx" + heap);
     }
 

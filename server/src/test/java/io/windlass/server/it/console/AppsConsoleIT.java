@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("leaderboard")
 @Tag("friends")
 @Tag("places")
+@Tag("full")
 class AppsConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

@@ -28,10 +28,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The overview, the search and the map of a tenant with more than a page of data, beside another tenant. */
+@Tag("full")
 class BusinessConsoleIT {
     private static final KeySecret OWNER = KeySecret.draw(new Random(6));
     private static final String TRANSFERS = "/v1/audit/transfer-volume?consistency=strong&from=";
@@ -287,12 +289,9 @@ class BusinessConsoleIT {
     }
 
     private static Client client(int tenant, String grants) {
-        Client owner = new Client(server.client().base(), server.client().http(), OWNER.text());
+        Client owner = server.client().withKey(OWNER.text());
         String body = "{\"name\":\"k\",\"tenant\":" + tenant + ",\"grants\":[" + grants + "]}";
-        return new Client(
-                owner.base(),
-                owner.http(),
-                owner.post("/v1/keys", body).expect(201).at("/key"));
+        return owner.withKey(owner.post("/v1/keys", body).expect(201).at("/key"));
     }
 
     private static String tileOrigin() {

@@ -18,7 +18,6 @@ class ClusterConsoleIT {
         try (Cluster cluster = new Cluster(nodes);
                 ConsoleUser user = new ConsoleUser(profile, cluster.client(1).base())) {
             cluster.set("WINDLASS_PEERS_REPLICAS", "3");
-            cluster.tolerateStalls();
             cluster.run("start");
             user.opens("/console/cluster", DESKTOP).sees("yes").seesNo("would have");
             user.findsNoFaultAtBothWidths("three-nodes");

@@ -8,10 +8,12 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A reader of the manual in a browser. */
+@Tag("full")
 class ManualReaderIT {
     @TempDir
     private Path directory;

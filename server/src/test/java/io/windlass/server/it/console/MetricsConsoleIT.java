@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sections Metrics and Alerts, on a node with keys. */
 @Tag("metrics")
+@Tag("full")
 class MetricsConsoleIT {
     private static final KeySecret OWNER = KeySecret.draw(new Random(7));
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
@@ -70,7 +71,7 @@ class MetricsConsoleIT {
                 .orElseThrow()
                 .line();
         server = Launch.on(data).with("http.keys=" + line).startReady();
-        owner = new Client(server.client().base(), server.client().http(), OWNER.text());
+        owner = server.client().withKey(OWNER.text());
         user = new ConsoleUser(profile, owner.base());
         signIn(OWNER.text(), "/console/alerts", DESKTOP).sees("No alert is firing or pending.");
         owner.put("/v1/alertmanager-config", ROUTING).expect(200);

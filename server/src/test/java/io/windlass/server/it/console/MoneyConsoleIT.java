@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("wallet")
 @Tag("payment")
 @Tag("hotel")
+@Tag("full")
 class MoneyConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

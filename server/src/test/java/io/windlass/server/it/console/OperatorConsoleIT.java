@@ -14,13 +14,17 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's work on people, debts, books and the node, with keys. Each page is checked at both widths. */
+@Tag("full")
 class OperatorConsoleIT {
     private static final KeySecret OWNER = KeySecret.draw(new Random(7));
 
@@ -54,7 +58,7 @@ class OperatorConsoleIT {
                 .orElseThrow()
                 .line();
         server = Launch.on(data).with("http.keys=" + line).startReady();
-        api = new Client(server.client().base(), server.client().http(), OWNER.text());
+        api = server.client().withKey(OWNER.text());
         user = new ConsoleUser(profile, api.base());
         user.opens("/console/people", DESKTOP);
         put("/v1/accounts/bank", Bodies.account("external"));
@@ -81,8 +85,7 @@ class OperatorConsoleIT {
         post("/v1/locations", "{'locations':[{'user':'ann','latitude':48.2,'longitude':16.4}]}");
         post("/v1/leaderboards/chess/scores", "{'user':'ann','name':'Queen Ann','delta':9000}");
         draft("ann@example.org", ",'user':'ann'");
-        Client phone = new Client(
-                api.base(), api.http(), post("/v1/tokens?user=ann", "").at("/token"));
+        Client phone = api.withKey(post("/v1/tokens?user=ann", "").at("/token"));
 
         opens("/console/friends/ann").findsNoFaultAtBothWidths("friend").clicks("All data and erasure");
         user.sees("Queen Ann 1 9,000")
@@ -294,7 +297,9 @@ class OperatorConsoleIT {
     }
 
     private static String draft(String email, String more) {
-        String stay = "'hotel_id':'inn','room_type':'double','check_in':'2030-03-01','check_out':'2030-03-02'";
+        LocalDate night = LocalDate.now(ZoneOffset.UTC).plusYears(1);
+        String stay = "'hotel_id':'inn','room_type':'double','check_in':'%s','check_out':'%s'"
+                .formatted(night, night.plusDays(1));
         return post(
                         "/v1/reservations/draft",
                         "{" + stay + ",'guest':{'name':'Guest','email':'" + email + "'}" + more + "}")

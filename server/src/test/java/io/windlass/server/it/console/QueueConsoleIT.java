@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console's section for the message queue. */
 @Tag("queue")
+@Tag("full")
 class QueueConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

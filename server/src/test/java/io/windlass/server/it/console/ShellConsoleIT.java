@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell of the console and its sections for operators, on a node with keys. */
+@Tag("full")
 class ShellConsoleIT {
     private static final KeySecret OWNER = KeySecret.draw(new Random(5));
 
@@ -41,7 +43,7 @@ class ShellConsoleIT {
                 .orElseThrow()
                 .line();
         server = Launch.on(data).with("http.keys=" + line).startReady();
-        owner = new Client(server.client().base(), server.client().http(), OWNER.text());
+        owner = server.client().withKey(OWNER.text());
         user = new ConsoleUser(profile, owner.base());
     }
 
@@ -129,7 +131,7 @@ class ShellConsoleIT {
         user.fills("Metrics: read", "true").fills("Wallet: write", "true").clicks("Limit a system to some names");
         user.fills("Wallet: names begin with", "shop-").findsNoFault("grants").clicks("Create key");
         String key = (String) user.sees("Copy the key").browser().evaluate(shown("dialog pre"));
-        new Client(owner.base(), owner.http(), key)
+        owner.withKey(key)
                 .get("/v1/whoami")
                 .has("/grants/0", "wallet:write:shop-")
                 .has("/grants/1", "metrics:read")

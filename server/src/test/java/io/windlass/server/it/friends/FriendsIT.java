@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class FriendsIT {
         server = Launch.on(data)
                 .with("groups.live.partitions=3")
                 .with("friends.inactive.seconds=3")
+                .asProcess()
                 .startReady();
         http = server.client();
     }
@@ -168,7 +170,7 @@ class FriendsIT {
     @Test
     void aNewLeaderKnowsTheLastPlacesButThoseOfDeletedUsers(@TempDir Path place) throws Exception {
         String at = "{\"user\":\"%s\",\"latitude\":%s,\"longitude\":20}";
-        try (RunningServer node = Launch.on(place).startReady()) {
+        try (RunningServer node = Launch.on(place).asProcess().startReady()) {
             Client client = node.client();
             client.put("/v1/users/ann/friends/ben", "{}").expect(201);
             for (String user : List.of("ann", "ben", "cy")) {
@@ -203,6 +205,7 @@ class FriendsIT {
     }
 
     @Test
+    @Tag("full")
     void aBackupHasTheLocations(@TempDir Path place) throws Exception {
         report("joe", 1.5, 2.5);
         http.get("/v1/users/joe/locations").expect(200);

@@ -11,10 +11,12 @@ import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Locations of users are in a Redis as well, where other programs read and write them. */
+@Tag("full")
 class FriendsRedisIT {
     private static final String FRIENDS = "/v1/users/ann/friends/ben";
 
@@ -75,7 +77,7 @@ class FriendsRedisIT {
         int port = Launch.freePort();
         Process server = Redis.server(directory.resolve("redis"), port);
         try {
-            try (RunningServer node = launch(port).startReady();
+            try (RunningServer node = launch(port).asProcess().startReady();
                     Redis redis = new Redis(port)) {
                 node.client().put(FRIENDS, "{}").expect(201);
                 LivePhone.of(node.client(), "ben").moveTo(37.51, 127);

@@ -26,12 +26,14 @@ public final class Cluster implements AutoCloseable {
 
     private final Path directory;
     private final Map<String, String> settings = new HashMap<>();
+    private final SeenPositions seen = new SeenPositions();
     private final PortBlock ports = PortBlock.take();
     private final int base = ports.first();
 
     /** Prepares a cluster without starting it; all its files go into {@code directory}. */
     public Cluster(Path directory) {
         this.directory = directory;
+        settings.put(LeaderTimeout.VARIABLE, LeaderTimeout.MILLIS);
     }
 
     /** Sets a variable of the environment, for the script and the nodes that it starts. */
@@ -39,12 +41,9 @@ public final class Cluster implements AutoCloseable {
         settings.put(variable, value);
     }
 
-    /**
-     * Raises the leader timeout, for a test that waits for a preferred leader. A busy machine stalls a node for longer
-     * than the default, and a leader that is replaced while it runs gets its partitions back only after five minutes.
-     */
-    public void tolerateStalls() {
-        set("WINDLASS_PEERS_TIMEOUT_MILLIS", "5000");
+    /** Leaves the nodes their own leader timeout, for a test of fail-over or for a release without the setting. */
+    public void useDefaultLeaderTimeout() {
+        settings.remove(LeaderTimeout.VARIABLE);
     }
 
     /** Runs the script; fails unless it succeeds, and returns what it printed. */
@@ -54,6 +53,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Runs the script; fails unless it ends with this code, and returns what it printed. */
     public String run(int exit, String... arguments) throws IOException {
+        if (List.of(arguments).equals(List.of("stop"))) {
+            seen.clear();
+        }
         ProcessBuilder builder = new ProcessBuilder();
         // The script waits for as long as the nodes live, even if they never become ready.
         builder.command().addAll(List.of("timeout", Integer.toString(SCRIPT_SECONDS)));
@@ -133,13 +135,14 @@ public final class Cluster implements AutoCloseable {
         return base;
     }
 
-    /** A client for a node; node numbers begin with 1. */
+    /** A client for a node, which has seen what the others have; node numbers begin with 1. */
     public Client client(int node) {
-        return new Client(URI.create("http://127.0.0.1:" + (base + node - 1)));
+        return new Client(URI.create("http://127.0.0.1:" + (base + node - 1))).sharing(seen);
     }
 
     /** Kills all running nodes directly, without the script. */
     public void killAll() {
+        seen.clear();
         for (int node = 1; Files.exists(directory.resolve(node + ".pid")); node++) {
             try {
                 if (isRunning(node)) {

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 
 /** An answer: status, header fields and body, with the comparisons that tests make. */
@@ -36,6 +37,18 @@ public record Got(int status, HttpHeaders headers, String body) {
 
     public boolean isReplay() {
         return header("Idempotency-Replayed").equals("true");
+    }
+
+    /** Whether this is a problem that tells the client to send the same request again. */
+    boolean asksForRetry() {
+        return header("Content-Type").equals("application/problem+json")
+                && !body.isEmpty()
+                && at("/retry").equals("same-id");
+    }
+
+    /** The pause that the server asks for before a retry. */
+    Duration retryAfter() {
+        return Duration.ofSeconds(headers.firstValueAsLong("Retry-After").orElse(0));
     }
 
     /** The body as JSON. */

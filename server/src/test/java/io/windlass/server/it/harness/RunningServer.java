@@ -1,55 +1,83 @@
 package io.windlass.server.it.harness;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.windlass.base.client.Await;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
+import io.windlass.server.LocalNode;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A server process of a test: its output, its address and its exit. */
+/** A node of a test, in this JVM or in a process: its log, its address and its end. */
 public final class RunningServer implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 180;
-    private static final String READY = "ready ";
+    static final int PATIENCE_SECONDS = 180;
 
     private final long startNanos = System.nanoTime();
-    private final Process process;
-    private final List<String> errors = new CopyOnWriteArrayList<>();
-    private final CompletableFuture<URI> address = new CompletableFuture<>();
-    private final Thread errorReader;
+    private final Host host;
 
-    public RunningServer(Process process) {
-        this.process = process;
-        // A test that fails in the middle leaves no process behind.
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        this.errorReader = reader("stderr", process.getErrorStream(), this::takeError);
-        reader("stdout", process.getInputStream(), this::takeOutput);
+    /** The place where a node runs. */
+    interface Host {
+        /** Completes when the node is ready, and fails if it ends before. */
+        CompletableFuture<URI> address();
+
+        List<String> log();
+
+        boolean isAlive();
+
+        /** Stops the node cleanly, and returns its exit code. */
+        int terminate();
+
+        /** Ends the node in the quickest way. */
+        void close();
     }
 
-    /** Waits for the ready line; fails with the server's output if it exits instead. */
+    private record ThisJvm(LocalNode node, CompletableFuture<URI> address) implements Host {
+        @Override
+        public List<String> log() {
+            return node.log();
+        }
+
+        @Override
+        public boolean isAlive() {
+            return node.isAlive();
+        }
+
+        /** Throws where a process would exit with another code than 0. */
+        @Override
+        public int terminate() {
+            node.close();
+            return 0;
+        }
+
+        @Override
+        public void close() {
+            node.close();
+        }
+    }
+
+    public RunningServer(Process process) {
+        this.host = new NodeProcess(process);
+    }
+
+    RunningServer(LocalNode node) {
+        this.host = new ThisJvm(node, node.address());
+    }
+
+    /** Waits until the node serves; fails with its log if it ends instead. */
     public RunningServer awaitReady() {
         try {
-            address.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            host.address().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             return this;
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            process.destroyForcibly();
+            close();
             throw new AssertionError("the server did not become ready:\n" + stderr(), e);
         }
     }
 
-    /** The client of this server. */
+    /** A new client of this node. */
     public Client client() {
-        return new Client(address.join());
+        return new Client(host.address().join());
     }
 
     /** Nanoseconds since it was started. */
@@ -57,91 +85,60 @@ public final class RunningServer implements AutoCloseable {
         return System.nanoTime() - startNanos;
     }
 
-    /** Its process id. */
+    /** The id of its process. */
     public long pid() {
-        return process.pid();
+        return process().pid();
     }
 
     public boolean isReady() {
-        return address.isDone();
+        return host.address().isDone();
     }
 
     public boolean isAlive() {
-        return process.isAlive();
+        return host.isAlive();
     }
 
     /** SIGKILL; returns when the process is gone. */
     public void kill() {
-        process.toHandle().destroyForcibly();
-        awaitExit();
+        process().close();
     }
 
-    /** SIGTERM; returns the exit code. */
+    /** Stops it as SIGTERM does; returns the exit code. */
     public int terminate() {
-        process.toHandle().destroy();
-        return awaitExit();
+        return host.terminate();
     }
 
     /** Waits for the process to exit by itself; returns the exit code. */
     public int awaitExit() {
-        try {
-            assertTrue(
-                    process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), () -> "the server does not end:\n" + stderr());
-            errorReader.join();
-            return process.exitValue();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return process().awaitExit();
     }
 
-    /** All of standard error so far. */
+    /** All of its log so far, which a process writes to standard error. */
     public String stderr() {
-        return String.join("\n", errors);
+        return String.join("\n", host.log());
     }
 
-    /** The newest line of standard error. */
+    /** The newest line of a process's standard error. */
     public String lastLine() {
-        return errors.isEmpty() ? "" : errors.get(errors.size() - 1);
+        List<String> lines = process().log();
+        return lines.isEmpty() ? "" : lines.get(lines.size() - 1);
     }
 
-    /** Waits until standard error has a line with this text, or the process has ended. */
+    /** Waits until the log has a line with this text, or the node has ended. */
     public void awaitError(String text) {
-        Await.until(() -> !process.isAlive() || errors.stream().anyMatch(line -> line.contains(text)));
+        Await.until(() -> !isAlive() || stderr().contains(text));
     }
 
+    /** Kills a process, and stops a node in this JVM cleanly. */
     @Override
     public void close() {
-        kill();
+        host.close();
     }
 
-    private void takeError(String line) {
-        errors.add(line);
-    }
-
-    private void takeOutput(String line) {
-        if (line.startsWith(READY)) {
-            address.complete(URI.create(line.substring(READY.length())));
+    private NodeProcess process() {
+        if (host instanceof NodeProcess process) {
+            return process;
         }
-    }
-
-    private Thread reader(String name, InputStream stream, LineTaker taker) {
-        Thread thread = new Thread(() -> readAll(stream, taker), name + "-of-" + process.pid());
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
-    }
-
-    private void readAll(InputStream stream, LineTaker taker) {
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-            lines.lines().forEach(taker::take);
-        } catch (IOException | UncheckedIOException e) {
-            taker.take("the stream broke: " + e);
-        }
-        // The end of either stream is the end of the process.
-        address.completeExceptionally(new IOException("the server has ended"));
-    }
-
-    private interface LineTaker {
-        void take(String line);
+        throw new AssertionError("this node runs in the JVM of the test: start it with asProcess()");
     }
 }

@@ -31,6 +31,7 @@ public final class Workplace implements AutoCloseable {
     private static final List<String> FOLDERS = List.of("conf", "scripts", "server");
     private static final int NODES = 3;
     private static final int FIRST_NODE = 8081;
+    private static final Pattern COMING_DATE = Pattern.compile("\\b20[3-8]\\d-\\d\\d-");
     private static final Pattern PROGRAM = Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
 
     private final Path project;
@@ -64,10 +65,20 @@ public final class Workplace implements AutoCloseable {
         link(Project.root(), Program.target());
     }
 
+    /** Lets the commands run on a day before the dates that a page takes for the future, if it has such dates. */
+    public void useCalendarOf(String page) {
+        if (COMING_DATE.matcher(page).find()) {
+            WallClock.onAnOrdinaryDay().variables().forEach(cluster::set);
+        }
+    }
+
     /** Lets a release run the commands, from the first one until {@link #upgrade}. */
     public void useRelease(Path checkout) throws IOException {
         unlink();
         link(checkout, "target-run");
+        if (!LeaderTimeout.isKnownTo(checkout)) {
+            cluster.useDefaultLeaderTimeout();
+        }
     }
 
     /** Stops the node or cluster of the release, and starts this build on its data. */

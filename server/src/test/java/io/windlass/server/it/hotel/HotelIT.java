@@ -9,6 +9,7 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.WallClock;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -25,6 +26,8 @@ class HotelIT {
     private static final int CROWD = 60;
     private static final int ROOMS = 22;
 
+    private final WallClock clock = WallClock.onAnOrdinaryDay();
+
     @TempDir
     private Path data;
 
@@ -32,7 +35,7 @@ class HotelIT {
     void reservationsAndMoneyAgreeWhenTheNodeIsKilled() throws IOException {
         List<String> payments = new ArrayList<>();
         List<String> ids = new ArrayList<>();
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().asProcess().startReady()) {
             // given guests of several partitions who pay
             Client http = server.client();
             open(http);
@@ -49,7 +52,7 @@ class HotelIT {
             // when the process is killed between paying and answering
             server.kill();
         }
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().asProcess().startReady()) {
             // then every click has one outcome, and so has the key of a draft
             Client http = server.client();
             assertEquals(ids.get(0), draft(http, "2030-03-01", "k-0").at("/reservation_id"));
@@ -65,7 +68,7 @@ class HotelIT {
             answers.get(0).join();
             server.kill();
         }
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().startReady()) {
             // then everybody has all the money again
             Client http = server.client();
             ids.forEach(id -> settled(http, cancel(id), "{}", "CANCELLED"));
@@ -78,7 +81,7 @@ class HotelIT {
 
     @Test
     void accountsAreOpenWhenTheirHotelOrSellerIsConfirmed() throws IOException {
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().startReady()) {
             Client http = server.client();
             String body = "{\"name\":\"Harbour\",\"currency\":\"USD\"}";
             for (int i = 0; i < RESERVATIONS; i++) {
@@ -92,7 +95,7 @@ class HotelIT {
 
     @Test
     void aCrowdGetsAsManyRoomsAsAreSoldAndPaysEachOnce() throws IOException {
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().startReady()) {
             Client http = server.client();
             open(http);
             List<CompletableFuture<Got>> answers = new ArrayList<>();
@@ -117,7 +120,7 @@ class HotelIT {
 
     @Test
     void aRefusedRefundCountsInTheMeterOfStuckMoney() throws IOException {
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().startReady()) {
             Client http = server.client();
             open(http);
             String id = draft(http, "2030-04-05", "once").at("/reservation_id");
@@ -129,11 +132,8 @@ class HotelIT {
         }
     }
 
-    private RunningServer start() throws IOException {
-        return Launch.on(data)
-                .with("groups.money.partitions=3")
-                .with("log.segment.bytes=1048576")
-                .startReady();
+    private Launch launch() {
+        return Launch.on(data).at(clock).with("groups.money.partitions=3").with("log.segment.bytes=1048576");
     }
 
     private static void open(Client http) {

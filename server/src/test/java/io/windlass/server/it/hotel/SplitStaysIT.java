@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.harness.Splits;
+import io.windlass.server.it.harness.WallClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ class SplitStaysIT {
     private static final List<String> HOTELS = List.of("h1", "h4", "harbour", "park");
 
     private static final String NIGHT = "2030-03-01";
+
+    private final WallClock clock = WallClock.onAnOrdinaryDay();
 
     @TempDir
     private Path data;
@@ -52,6 +55,7 @@ class SplitStaysIT {
 
     private void play(int founded) throws IOException {
         try (RunningServer server = Launch.on(data)
+                .at(clock)
                 .with("groups.money.partitions=" + founded)
                 .with("log.segment.bytes=1048576")
                 .with("systems=wallet,payment,hotel")

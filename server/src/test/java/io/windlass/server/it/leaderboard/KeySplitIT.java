@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The group {@code live} splits under open connections of the Redis port, and under reports to a cluster. */
+@Tag("full")
 class KeySplitIT {
     private static final String BOARDS = "/v1/leaderboards/";
     private static final String LIVE = "live";

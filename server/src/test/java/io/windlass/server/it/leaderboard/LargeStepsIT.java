@@ -39,11 +39,11 @@ class LargeStepsIT {
         try {
             for (int i = 0; i < 3; i++) {
                 nodes.add(Launch.on(directory.resolve("node" + i))
+                        .asProcess()
                         .with("node.id=" + (i + 1))
                         .with("peers.nodes=" + peers)
                         .with("resp.port=" + ports.get(i))
                         // On a busy machine, a large step would cost the leader its term.
-                        .with("peers.timeout.millis=5000")
                         .start());
             }
             for (int i = 0; i < 3; i++) {

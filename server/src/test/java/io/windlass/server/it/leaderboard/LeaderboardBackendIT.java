@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leaderboard whose ranks Redis knows answers like one whose ranks the node knows. */
+@Tag("full")
 class LeaderboardBackendIT {
     private static final int PLAYERS = 60;
     private static final long LARGE = 1L << 60;
@@ -52,7 +54,7 @@ class LeaderboardBackendIT {
             for (int player = 0; player < PLAYERS; player++) {
                 report(client, "{\"user\":\"u%d\",\"delta\":%d}".formatted(player, player % 9));
             }
-            Got away = client.get(path("far")).problem(503, "replica-behind", NOT, "same-id");
+            Got away = client.plain().get(path("far")).problem(503, "replica-behind", NOT, "same-id");
             assertEquals("1", away.header("Retry-After"));
             for (int life = 1; life <= 2; life++) {
                 // when there is a Redis that knows nothing, like the one before it

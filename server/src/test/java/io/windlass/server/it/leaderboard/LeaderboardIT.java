@@ -32,7 +32,7 @@ class LeaderboardIT {
     void ranksOutliveAKill() throws Exception {
         Launch launch = Launch.on(directory);
         String before;
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             play(server.client());
             before = server.client().get(VIEW).expect(200).body();
             server.kill();
@@ -47,7 +47,7 @@ class LeaderboardIT {
     @Test
     void aLeaderboardInThreePartitionsHasTheRanksOfOneInASingleOne() throws Exception {
         Launch launch = Launch.on(directory).with("groups.live.partitions=3");
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             Client client = server.client();
             play(client, "one", "single");
             play(client, "all", "hash");
@@ -118,7 +118,7 @@ class LeaderboardIT {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");
             cluster.run("kill", "3");
-            Got refused = cluster.client(1).post("/v1/leaderboards", "{\"id\":\"chess\"}");
+            Got refused = cluster.client(1).plain().post("/v1/leaderboards", "{\"id\":\"chess\"}");
             refused.problem(503, "starting", "not-executed", "same-id");
             cluster.run("restart", "3");
             play(cluster.client(1));

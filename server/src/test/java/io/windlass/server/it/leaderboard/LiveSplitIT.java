@@ -45,7 +45,7 @@ class LiveSplitIT {
         Launch launch =
                 Launch.on(directory).with("groups.live.partitions=" + founded).with("resp.port=" + port);
         List<String> last;
-        try (RunningServer server = launch.startReady();
+        try (RunningServer server = launch.asProcess().startReady();
                 Redis redis = new Redis(port)) {
             Client node = server.client();
             open(node);

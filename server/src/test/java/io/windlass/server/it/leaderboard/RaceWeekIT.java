@@ -29,7 +29,7 @@ class RaceWeekIT {
     void aLapTimeIsExactOnEveryPortAndTheGraceOutlastsAKill() throws Exception {
         int port = Launch.freePort();
         Launch launch = Launch.on(directory).with("resp.port=" + port);
-        try (RunningServer node = launch.startReady();
+        try (RunningServer node = launch.asProcess().startReady();
                 Redis redis = new Redis(port)) {
             Client http = node.client();
             http.post("/v1/leaderboards", "{\"id\":\"lap\",\"decimals\":3,\"grace_seconds\":3600}")
@@ -66,7 +66,7 @@ class RaceWeekIT {
     void aTransactionFoldsAndEmptiesALargeLeaderboard() throws Exception {
         int port = Launch.freePort();
         Launch launch = Launch.on(directory).with("resp.port=" + port);
-        try (RunningServer node = launch.startReady();
+        try (RunningServer node = launch.asProcess().startReady();
                 Redis redis = new Redis(port)) {
             node.client()
                     .post("/v1/leaderboards", "{\"id\":\"lap\",\"decimals\":2}")

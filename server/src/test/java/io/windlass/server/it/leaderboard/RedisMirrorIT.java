@@ -9,9 +9,11 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
-import io.windlass.server.production.Commands;
+import io.windlass.server.it.harness.WallClock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Redis has the scores of every member, also those that changed while it was away. */
+@Tag("full")
 class RedisMirrorIT {
     private static final String BOARD = "/v1/leaderboards/chess";
 
@@ -66,12 +69,7 @@ class RedisMirrorIT {
         Launch launch = Launch.on(directory.resolve("node"))
                 .with("log.segment.bytes=1048576")
                 .with("snapshot.bytes=1048576");
-        Launch longAgo = launch.under(
-                "env",
-                "LD_PRELOAD=" + Commands.faketimeLibrary(directory),
-                "FAKETIME=-40d",
-                "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                "FAKETIME_FORCE_MONOTONIC_FIX=0");
+        Launch longAgo = launch.asProcess().at(WallClock.at(Instant.now().minus(Duration.ofDays(40))));
         try (RunningServer node = longAgo.startReady()) {
             node.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
             node.client().post("/v1/leaderboards", "{\"id\":\"go\"}").expect(201);
@@ -82,7 +80,7 @@ class RedisMirrorIT {
                 reportMany(node.client(), "/v1/leaderboards/go");
             }
         }
-        try (RunningServer node = launch.startReady()) {
+        try (RunningServer node = launch.asProcess().startReady()) {
             Await.untilAsserted(() -> {
                 reportMany(node.client(), "/v1/leaderboards/go");
                 node.client().get(BOARD + "/users/u0/history?season=1").has("/truncated", "true");

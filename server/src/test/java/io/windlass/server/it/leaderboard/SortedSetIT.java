@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that know Redis find its sorted sets here, with the same answers. */
 @Tag("seeded")
+@Tag("full")
 class SortedSetIT {
     private static final int RUN = 250;
     private static final int PAGE = 1_000;
@@ -90,7 +91,7 @@ class SortedSetIT {
         int redisPort = Launch.freePort();
         Process server = Redis.server(directory.resolve("redis"), redisPort);
         try (Redis redis = new Redis(redisPort)) {
-            try (RunningServer node = launch.startReady();
+            try (RunningServer node = launch.asProcess().startReady();
                     Redis windlass = new Redis(port)) {
                 compare(play.beginning(), redis, windlass);
                 for (int sent = 0; sent < COMMANDS; sent += 2 * RUN) {
@@ -171,6 +172,7 @@ class SortedSetIT {
         int rounds = 50;
         try (RunningServer node = Launch.on(directory.resolve("node"))
                         .with("resp.port=" + port)
+                        .asProcess()
                         .startReady();
                 Redis reader = new Redis(port)) {
             reader.send("ZADD w 0 u1");
@@ -262,7 +264,7 @@ class SortedSetIT {
                 "RENAME u1 sum{u1}",
                 "EXEC");
         for (int round = 1; round <= 2; round++) {
-            try (RunningServer node = launch.startReady();
+            try (RunningServer node = launch.asProcess().startReady();
                     Redis windlass = new Redis(port)) {
                 assertEquals(":" + (round - 1), windlass.send("ZCARD game:{u1}:x"));
                 assertEquals("*2 :1 +OK", windlass.send(commands).get(6));

@@ -80,7 +80,7 @@ class AlertsIT {
     void aKilledNodeNeitherForgetsNorRepeatsAMail() throws Exception {
         try (SmallMailServer mail = new SmallMailServer()) {
             Launch launch = Launch.on(data).with("smtp.host=127.0.0.1").with("smtp.port=" + mail.port());
-            try (RunningServer server = launch.startReady()) {
+            try (RunningServer server = launch.asProcess().startReady()) {
                 Client http = server.client();
                 http.put("/v1/receivers/ops", "{\"email\":{\"to\":[\"ops@example.org\"]}}")
                         .expect(200);

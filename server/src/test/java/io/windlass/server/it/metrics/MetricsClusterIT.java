@@ -128,9 +128,7 @@ class MetricsClusterIT {
             assertTrue(MetricsIT.await(one, MISSED) <= 2, "a target is scraped twice");
             awaitHealthyTarget(one);
             MetricsIT.await(one, String.format(Locale.ROOT, "count(timestamp(rows) > %f) == 12000", killed));
-            one.put("/v1/retention", "{\"hour_days\":900}").expect(200);
-            one.delete("/metrics/job/dump").expect(202);
-            one.post("/api/v1/admin/tsdb/delete_series?match%5B%5D=rows", "").expect(503);
+            changeWithoutANode(one);
 
             // and the node that comes back has what it missed
             cluster.run("restart", "" + first);
@@ -294,5 +292,13 @@ class MetricsClusterIT {
             MetricsIT.await(
                     cluster.client(last), "timestamp(visits_total) > 1 + " + System.currentTimeMillis() / 1_000);
         }
+    }
+
+    private static void changeWithoutANode(Client http) {
+        http.put("/v1/retention", "{\"hour_days\":900}").expect(200);
+        http.delete("/metrics/job/dump").expect(202);
+        http.plain()
+                .post("/api/v1/admin/tsdb/delete_series?match%5B%5D=rows", "")
+                .expect(503);
     }
 }

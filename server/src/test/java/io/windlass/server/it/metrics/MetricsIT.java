@@ -86,7 +86,7 @@ public class MetricsIT {
         String job = "{\"http\":\"http://%s/found\",\"interval_seconds\":1,\"labels\":{\"pool\":\"a\"}}"
                 .formatted(target.address());
         double before;
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             Client http = server.client();
             http.put("/v1/scrapes/shop", "{}").problem(400, "invalid-field", "not-executed", "never");
             http.put("/v1/scrapes/shop", job).expect(200).has("/name", "shop");

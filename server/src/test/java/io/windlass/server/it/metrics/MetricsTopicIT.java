@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A topic before the store keeps the samples that arrive while the store is down. */
+@Tag("full")
 class MetricsTopicIT {
     @TempDir
     private Path data;
@@ -56,7 +58,7 @@ class MetricsTopicIT {
     @Test
     void acknowledgedSamplesOutliveAKill() throws IOException {
         Launch launch = Launch.on(data.resolve("node")).with("metrics.queue.topic=samples");
-        try (RunningServer node = launch.startReady()) {
+        try (RunningServer node = launch.asProcess().startReady()) {
             Client http = node.client();
             http.put("/v1/topics/samples", "{\"partitions\":1}").expect(201);
             send(http, "load 1\n".getBytes(StandardCharsets.UTF_8));

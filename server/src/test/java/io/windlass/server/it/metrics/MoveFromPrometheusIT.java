@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page "Move from Prometheus" with a real Prometheus and a real Alertmanager. */
+@Tag("full")
 class MoveFromPrometheusIT {
     private static final String PAGE = """
             disk_used{disk="a"} %1$d

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that keep their samples in VictoriaMetrics. */
+@Tag("full")
 class OutsideStoreIT {
     private static final int TARGETS = 3_000;
     private static final String HISTOGRAM = """
@@ -94,8 +95,8 @@ class OutsideStoreIT {
                                 .orElseThrow()
                                 .line());
         try (RunningServer node = launch.startReady()) {
-            Client owner = new Client(node.client().base(), node.client().http(), first.text());
-            Client shop = new Client(owner.base(), owner.http(), second.text());
+            Client owner = node.client().withKey(first.text());
+            Client shop = owner.withKey(second.text());
             owner.put(
                             "/v1/prometheus-config",
                             "remote_write: [{url: '%s', bearer_token: '%s', headers: {X-Key: hush}}]"
@@ -344,7 +345,7 @@ class OutsideStoreIT {
 
             // when the store is away, and a node dies with acknowledged samples
             stopStore();
-            last.get("/api/v1/query?query=up").expect(503);
+            last.plain().get("/api/v1/query?query=up").expect(503);
             long time = System.currentTimeMillis();
             for (int i = 0; i < 60; i++) {
                 send(cluster.client(3 - i % 3), "sold", GAUGE, time + 10L * i);

@@ -82,7 +82,7 @@ class PagingStoriesIT {
         random = new Random(seed);
         pair = new PrometheusPair(directory);
         onCall = new OnCall();
-        node = launch.startReady();
+        node = launch.asProcess().startReady();
         try {
             pair.write(
                     "prometheus.yml",
@@ -148,7 +148,7 @@ class PagingStoriesIT {
         pair.stop();
         takeDown(2);
         pair.start();
-        node = launch.startReady();
+        node = launch.asProcess().startReady();
         compare();
         Await.until(() -> pair.alertmanager.get("/api/v2/alerts").json().size() == onCall.down.size());
     }

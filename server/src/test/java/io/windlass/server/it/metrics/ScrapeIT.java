@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node and Prometheus get the same {@code prometheus.yml} and scrape the same exporter. */
+@Tag("full")
 class ScrapeIT {
     private static final String CONFIG = "/v1/prometheus-config";
 

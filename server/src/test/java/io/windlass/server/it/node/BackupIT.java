@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of a node under load, and the node that is started on a copy of it. */
+@Tag("full")
 public class BackupIT {
     private static final int ANSWERS_FOR_A_SEGMENT = 4_800;
     private static final int ANSWERS_FOR_A_SNAPSHOT = 400;
@@ -55,7 +57,7 @@ public class BackupIT {
         Path backup = place.resolve("backup");
         Map<Integer, Long> acknowledged = new TreeMap<>();
         BackupProcess made;
-        try (RunningServer server = launch("data", partitions).startReady()) {
+        try (RunningServer server = launch("data", partitions).asProcess().startReady()) {
             Client http = server.client();
             open(groups, http);
             assertEquals(partitions, loads.size());
@@ -86,7 +88,7 @@ public class BackupIT {
 
     private void restoredTwice(int partitions, Map<Integer, Long> cut) throws IOException {
         Map<Integer, Long> gapEnds = new TreeMap<>();
-        try (RunningServer restored = launch("restored", partitions).startReady()) {
+        try (RunningServer restored = launch("restored", partitions).asProcess().startReady()) {
             Client http = restored.client();
             http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
             loads.forEach((partition, load) -> atTheCut(http, partition, cut.get(partition)));

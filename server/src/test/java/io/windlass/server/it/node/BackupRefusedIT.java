@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When there is no backup, the last line says why, and nothing is left that looks like one. */
+@Tag("full")
 class BackupRefusedIT {
     @TempDir
     private Path place;
@@ -26,7 +28,7 @@ class BackupRefusedIT {
         Path target = place.resolve("backup");
         BackupProcess.run(List.of(), "--data", "x").refused(2, "usage: windlass backup --to DIR");
         BackupProcess.copy(place.resolve("none"), target).refused(2, "is no data directory");
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             BackupProcess.copy(data, Files.createDirectory(place.resolve("there")))
                     .refused(2, "exists already");
             Files.createDirectory(place.resolve("half~new"));
@@ -50,7 +52,7 @@ class BackupRefusedIT {
     void aBackupThatIsNotWholeIsNamedSo() throws Exception {
         Path data = place.resolve("data");
         Path backup = place.resolve("backup");
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             BackupProcess.copy(data, backup).done();
             server.kill();
         }

@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The systems that a node serves, and the shares of its tenants. */
+@Tag("full")
 class BudgetIT {
     private static final int REQUESTS_MAX = 5_000;
 
@@ -75,8 +77,8 @@ class BudgetIT {
                         + line(owner, 0));
         try (RunningServer server = launch.startReady()) {
             Client open = server.client();
-            Client seven = new Client(open.base(), open.http(), greedy.text());
-            Client eight = new Client(open.base(), open.http(), other.text());
+            Client seven = open.withKey(greedy.text());
+            Client eight = open.withKey(other.text());
             seven.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
 
             untilRefused(n -> seven.put("/v1/accounts/a" + n, accountWithMetadata()));
@@ -84,9 +86,7 @@ class BudgetIT {
             seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t"))
                     .expect(200);
 
-            String info = new Client(open.base(), open.http(), owner.text())
-                    .get("/v1/info")
-                    .body();
+            String info = open.withKey(owner.text()).get("/v1/info").body();
             assertTrue(info.contains("{\"system\":\"wallet\",\"tenant\":7,"), info);
             for (Client stranger : List.of(open, eight)) {
                 assertEquals(
@@ -97,7 +97,7 @@ class BudgetIT {
                                 .toString());
             }
 
-            Client nine = new Client(open.base(), open.http(), hotelier.text());
+            Client nine = open.withKey(hotelier.text());
             nine.put("/v1/hotels/h", "{\"name\":\"Harbour\",\"currency\":\"USD\"}")
                     .expect(201);
             untilRefused(n -> openNights(nine, "t" + Math.min(n, 199)));
@@ -127,7 +127,7 @@ class BudgetIT {
             }
             String page = "/v1/topics/b/partitions/0/messages";
 
-            Await.until(() -> http.get(page).body().contains("the memory for replies"));
+            Await.until(() -> http.plain().get(page).body().contains("the memory for replies"));
             for (Socket socket : deaf) {
                 socket.close();
             }

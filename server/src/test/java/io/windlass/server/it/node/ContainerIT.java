@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node under the conditions of a container. */
+@Tag("full")
 class ContainerIT {
     @TempDir
     private Path directory;
@@ -62,6 +63,7 @@ class ContainerIT {
         int port = Launch.freePort();
         int http = Launch.freePort();
         Launch launch = Launch.on(directory)
+                .asProcess()
                 .with("systems=wallet")
                 .with("http.port=" + http)
                 .with("peers.listen=127.0.0.1:" + port)

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single node outlives a failing disk and damaged files, names them, and goes on when they are mended. */
+@Tag("full")
 class DiskFailureIT {
     private static final int TRANSFERS = 50;
     private static final String SEGMENT = "partitions/1/00000000000000000001.log";
@@ -44,7 +45,7 @@ class DiskFailureIT {
         Tracer.assumeHere(directory);
         Path data = directory.resolve("data");
         try (RunningServer server = launch(data).startReady()) {
-            Client http = server.client();
+            Client http = server.client().plain();
             fill(http);
             try (Tracer tracer = Tracer.failing(call, server.pid(), directory)) {
                 assertTrue(tracer.isAttached() && server.isAlive(), server::stderr);
@@ -55,7 +56,7 @@ class DiskFailureIT {
             everythingIsThere(http);
         }
         try (RunningServer server = launch(data).startReady()) {
-            everythingIsThere(server.client());
+            everythingIsThere(server.client().plain());
         }
     }
 
@@ -63,7 +64,7 @@ class DiskFailureIT {
     void aCommittedFrameThatIsDamagedStopsItsPartitionUntilTheFileIsRestored() throws IOException {
         Path data = directory.resolve("data");
         try (RunningServer server = launch(data).startReady()) {
-            fill(server.client());
+            fill(server.client().plain());
             server.kill();
         }
         Path segment = data.resolve(SEGMENT);
@@ -71,7 +72,7 @@ class DiskFailureIT {
         flip(segment, at);
         byte[] damaged = Files.readAllBytes(segment);
         int port = Launch.freePort();
-        Client http = new Client(URI.create("http://127.0.0.1:" + port));
+        Client http = new Client(URI.create("http://127.0.0.1:" + port)).plain();
         try (RunningServer server = launch(data).with("http.port=" + port).start()) {
             server.awaitError("Restore this file");
             String detail = http.get("/health/ready").expect(503).at("/detail");
@@ -93,7 +94,7 @@ class DiskFailureIT {
         Path data = directory.resolve("data");
         try (RunningServer server =
                 launch(data).with("ids.hot=1024").with("ids.sealed=1024").startReady()) {
-            Client http = server.client();
+            Client http = server.client().plain();
             fill(http);
             for (int round = 0; round < 5; round++) {
                 batch(http, round);
@@ -135,7 +136,7 @@ class DiskFailureIT {
     }
 
     private static Launch launch(Path data) {
-        return Launch.on(data).with("log.segment.bytes=1048576");
+        return Launch.on(data).asProcess().with("log.segment.bytes=1048576");
     }
 
     private static void fill(Client http) {

@@ -14,10 +14,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that may open 512 files meets more visitors than that. */
+@Tag("full")
 class FewFilesIT {
     private static final int VISITORS = 600;
 

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A power failure takes the page cache, which is played here by putting back the segments of an earlier moment. */
+@Tag("full")
 class JournalIT {
     private static final int ACCOUNTS = 12;
 
@@ -28,7 +30,7 @@ class JournalIT {
     void theJournalRestoresAcknowledgedTransfersThatNoSegmentHas() throws Exception {
         Launch launch = Launch.on(data).with("groups.money.partitions=4").with("log.segment.bytes=1048576");
         Map<Path, byte[]> synced = new HashMap<>();
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             server.client().put("/v1/accounts/bank", Bodies.unstriped()).expect(201);
             for (int partition = 1; partition <= 4; partition++) {
                 Path segment = data.resolve(PartitionFiles.log(partition).path(1));

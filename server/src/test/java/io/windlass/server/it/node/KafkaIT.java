@@ -42,7 +42,7 @@ class KafkaIT {
         try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
             Launch launch = Launch.on(directory.resolve("node")).with("kafka.servers=" + kafka.servers());
             Map<String, Long> expected = new TreeMap<>();
-            try (RunningServer node = launch.startReady()) {
+            try (RunningServer node = launch.asProcess().startReady()) {
                 node.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
                 play(node.client(), 1, 20, expected);
                 kafka.read(TOPIC, 20);
@@ -73,7 +73,7 @@ class KafkaIT {
             Launch launch = Launch.on(directory.resolve("node"))
                     .with("kafka.servers=" + kafka.servers())
                     .with("wallet.topic=" + MONEY);
-            try (RunningServer node = launch.startReady()) {
+            try (RunningServer node = launch.asProcess().startReady()) {
                 node.client()
                         .put("/v1/accounts/bank", Bodies.account("external"))
                         .expect(201);

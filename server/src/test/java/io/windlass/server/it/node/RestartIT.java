@@ -11,10 +11,12 @@ import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.wallet.Purse;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A clean stop and a new start change nothing, and a wrong start ends with its reason. */
+@Tag("full")
 class RestartIT {
     @TempDir
     private Path data;
@@ -26,7 +28,7 @@ class RestartIT {
         Got account;
         Got first;
         Got refusal;
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             Client http = server.client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
@@ -36,7 +38,7 @@ class RestartIT {
             assertEquals(0, server.terminate(), server::stderr);
             assertTrue(server.lastLine().endsWith("stopped"), server::stderr);
         }
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             Client http = server.client();
             server.awaitError("with 5 events in");
             Got again = http.post(Bodies.TRANSFER_PATH, done).expect(200);
@@ -64,7 +66,7 @@ class RestartIT {
 
     @Test
     void aDirectoryBelongsToOneProcess() throws IOException {
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             refused(Launch.on(data), 1, data.toString());
             server.client().get("/health/ready").expect(200);
         }
@@ -81,7 +83,7 @@ class RestartIT {
     }
 
     private static void refused(Launch launch, int code, String word) throws IOException {
-        try (RunningServer server = launch.start()) {
+        try (RunningServer server = launch.asProcess().start()) {
             assertEquals(code, server.awaitExit(), server::stderr);
             assertTrue(server.lastLine().startsWith("windlass: "), server::stderr);
             assertTrue(server.lastLine().contains(word), server::stderr);

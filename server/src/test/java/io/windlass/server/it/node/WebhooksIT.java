@@ -68,7 +68,7 @@ class WebhooksIT {
         Launch launch = Launch.on(directory).with("groups.money.partitions=2");
         String url = "http://127.0.0.1:" + program.getAddress().getPort() + "/hooks";
         status.set(503);
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             server.client()
                     .put("/v1/webhooks/w1", "{\"url\":\"" + url + "\",\"events\":[\"shop.*\"]}")
                     .expect(201);

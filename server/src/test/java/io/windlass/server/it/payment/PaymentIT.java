@@ -151,11 +151,11 @@ class PaymentIT {
     @Test
     void aChargeWithoutAnAnswerIsFoundAfterAKillAndCountsOnce() throws Exception {
         Launch launch = Launch.on(directory).with("sandbox.faults=twice,reordered");
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             Client client = server.client();
             client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}")
                     .expect(201);
-            pay(client, open(client, "p-1", "o-1"), "4000000000000077").expect(504);
+            pay(client.plain(), open(client, "p-1", "o-1"), "4000000000000077").expect(504);
             client.get("/v1/payments/p-1").has("/status", "UNKNOWN");
             pay(client, open(client, "p-2", "o-2"), "4242424242424242").expect(303);
             server.kill();

@@ -30,7 +30,7 @@ class PlacesIT {
     void severalPartitionsFindTheSameBeforeAndAfterAKill() throws Exception {
         Launch launch = Launch.on(directory).with("groups.live.partitions=3");
         String before;
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             add(server.client());
             onlyTheCurrentTagAllowsAnEdit(server.client(), "/v1/businesses/b7");
             server.client()

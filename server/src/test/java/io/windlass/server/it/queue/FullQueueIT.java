@@ -13,12 +13,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The topic or group that fills the queue's memory is the one refused, and its remedy works. */
+@Tag("full")
 class FullQueueIT {
     private static final String PLAIN = "{\"value\":\"now\"}";
     private static final String DELAYED = "{\"deliver_at\":\"2100-01-01T00:00:00Z\"}";

@@ -38,7 +38,7 @@ class KafkaClientsIT {
     void aGroupSharesPartitionsAndGoesOnWhereItWasAfterAKill() throws Exception {
         int port = Launch.freePort();
         Launch launch = Launch.on(directory).with("queue.port=" + port);
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             server.client().put("/v1/topics/orders", "{\"partitions\":4}").expect(201);
             produce(port, 0);
             try (KafkaConsumer<String, String> first = consumer(port);

@@ -54,7 +54,6 @@ class KafkaClusterIT {
     void aKillUnderLoadLosesNoAcknowledgedMessageAndKeepsTheOrder() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_CLUSTER_QUEUE", "1");
-            cluster.tolerateStalls();
             cluster.run("start");
             cluster.client(2).put("/v1/topics/orders", "{\"partitions\":4}").expect(201);
             awaitThreeLeaders(cluster);

@@ -51,7 +51,7 @@ class KafkaLimitsIT {
                 3_600_000,
                 "max.request.size",
                 16 << 20);
-        try (RunningServer node = launch.startReady();
+        try (RunningServer node = launch.asProcess().startReady();
                 Admin admin = Admin.create(settings);
                 var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             node.client()

@@ -43,8 +43,10 @@ class KafkaWireIT {
     void whatIsAdvertisedIsServedAndABrokenRequestEndsNoOtherConnection() throws Exception {
         int port = Launch.freePort();
         List<Socket> greedy = new ArrayList<>();
-        try (RunningServer server =
-                        Launch.on(directory).with("queue.port=" + port).startReady();
+        try (RunningServer server = Launch.on(directory)
+                        .asProcess()
+                        .with("queue.port=" + port)
+                        .startReady();
                 Line line = new Line(port)) {
             for (ApiVersion api : versions(line)) {
                 ApiKeys key = ApiKeys.forId(api.apiKey());

@@ -38,6 +38,7 @@ class MappedLogsIT {
             // Two logs share a journal, which takes their small writes.
             try (RunningServer server = launch().with("groups.queue.partitions=2")
                             .with("groups.queue.writes=" + mode)
+                            .asProcess()
                             .startReady();
                     RawFetcher consumer = new RawFetcher(port)) {
                 send(server.client(), 40, () -> random.nextInt(200_000 >> random.nextInt(10)));
@@ -50,7 +51,7 @@ class MappedLogsIT {
 
     @Test
     void slowConsumersGetDeletedMessagesAndAStalledOneCannotKeepTheirSpace() throws Exception {
-        try (RunningServer server = launch().startReady();
+        try (RunningServer server = launch().asProcess().startReady();
                 RawFetcher slow = new RawFetcher(port);
                 RawFetcher stalled = new RawFetcher(port);
                 RawFetcher quick = new RawFetcher(port)) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The queue gains logs while clients use it. */
+@Tag("full")
 class QueueGrowthIT {
     private static final String QUEUE = "queue";
     private static final String ONLY = "systems=queue";
@@ -86,8 +87,10 @@ class QueueGrowthIT {
                 GrowingShop shop = new GrowingShop(nodes.client(1), nodes.kafkaPort(1))) {
             nodes.client(3);
             nodes.stop(3);
-            Await.until(() ->
-                    Splits.request(nodes.client(1), QUEUE, 6).expect(503).body().contains("node 3 is down"));
+            Await.until(() -> Splits.request(nodes.client(1).plain(), QUEUE, 6)
+                    .expect(503)
+                    .body()
+                    .contains("node 3 is down"));
             nodes.start(3);
             nodes.client(3);
             Await.until(() -> Splits.request(nodes.client(2), QUEUE, 6).status() == 202);

@@ -38,7 +38,7 @@ class QueueIT {
     @Test
     void aKillUnderLoadLosesNoAcknowledgedMessageAndKeepsTheOrder() throws Exception {
         Launch launch = Launch.on(directory);
-        try (RunningServer server = launch.startReady()) {
+        try (RunningServer server = launch.asProcess().startReady()) {
             server.client()
                     .put("/v1/topics/orders", "{\"partitions\":" + PARTITIONS + "}")
                     .expect(201);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Expired messages free their disk space, and reads, copies and replays do without them. */
+@Tag("full")
 class RetentionIT {
     private static final String FLOOD = "/v1/topics/flood";
     private static final String QUIET = "/v1/topics/quiet";

@@ -16,10 +16,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job takes more transactional ids than the queue's memory holds. */
+@Tag("full")
 class TransactionalIdsIT {
     private static final int IDS = 1_200;
 

@@ -36,13 +36,13 @@ class AcrossPartitionsIT {
         List<String> bodies = new ArrayList<>();
         List<String> batches = new ArrayList<>();
         List<String> apart;
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().asProcess().startReady()) {
             apart = open(server.client());
             NAMES.forEach(name ->
                     server.client().put("/v1/accounts/run-" + name, IN_DEBT).expect(201));
         }
         for (int cycle = 0; cycle < CYCLES; cycle++) {
-            try (RunningServer server = start()) {
+            try (RunningServer server = launch().asProcess().startReady()) {
                 // given transfers from everybody to everybody that are on their way
                 Client http = server.client();
                 List<CompletableFuture<Got>> answers = new ArrayList<>();
@@ -61,7 +61,7 @@ class AcrossPartitionsIT {
             }
         }
         // then each has one outcome, whoever asks how often, and no money is on its way for ever
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().startReady()) {
             Client http = server.client();
             for (String body : bodies) {
                 Got first = http.post("/v1/transfers", body);
@@ -97,11 +97,8 @@ class AcrossPartitionsIT {
                 .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
     }
 
-    private RunningServer start() throws IOException {
-        return Launch.on(data)
-                .with("groups.money.partitions=4")
-                .with("log.segment.bytes=1048576")
-                .startReady();
+    private Launch launch() {
+        return Launch.on(data).with("groups.money.partitions=4").with("log.segment.bytes=1048576");
     }
 
     /** Opens a bank and some accounts; returns one of each partition. */

@@ -36,7 +36,7 @@ class BinaryRestartIT {
     void whatWasAcknowledgedStaysAndIsAnsweredAgainAlike() throws IOException {
         List<List<Order>> frames = frames();
         List<List<Result>> first = new ArrayList<>();
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             Client http = server.client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);

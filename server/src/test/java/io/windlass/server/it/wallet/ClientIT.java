@@ -100,7 +100,7 @@ class ClientIT {
 
     @Test
     void aServerThatIsKilledInTheMiddleGivesEveryTransferOneOutcome() throws Exception {
-        RunningServer server = Launch.on(data).startReady();
+        RunningServer server = Launch.on(data).asProcess().startReady();
         try {
             int binaryPort = port(server.client());
             List<String> names = Traffic.open(server.client());
@@ -110,7 +110,10 @@ class ClientIT {
             for (int kill = 1; kill <= KILLS; kill++) {
                 traffic.awaitQuarters(kill);
                 server.kill();
-                server = Launch.on(data).with("binary.port=" + binaryPort).startReady();
+                server = Launch.on(data)
+                        .asProcess()
+                        .with("binary.port=" + binaryPort)
+                        .startReady();
             }
             done.await();
             on(client::close);

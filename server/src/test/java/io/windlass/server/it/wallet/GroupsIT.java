@@ -29,7 +29,7 @@ class GroupsIT {
     void allOrNothingHappensWhateverIsKilled() throws IOException {
         List<String> apart;
         List<String> bodies = new ArrayList<>();
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().asProcess().startReady()) {
             Client http = server.client();
             apart = open(http);
             // given a transfer that both sides try first
@@ -57,7 +57,7 @@ class GroupsIT {
             server.kill();
         }
         // then each of them comes to one outcome, and nothing stays reserved
-        try (RunningServer server = start()) {
+        try (RunningServer server = launch().startReady()) {
             Client http = server.client();
             for (String body : bodies) {
                 assertEquals(
@@ -103,11 +103,8 @@ class GroupsIT {
                 .has("/to_balance", "4.00");
     }
 
-    private RunningServer start() throws IOException {
-        return Launch.on(data)
-                .with("groups.money.partitions=4")
-                .with("log.segment.bytes=1048576")
-                .startReady();
+    private Launch launch() {
+        return Launch.on(data).with("groups.money.partitions=4").with("log.segment.bytes=1048576");
     }
 
     /** Opens a bank and some accounts; returns one of each partition but the bank's. */

@@ -26,7 +26,7 @@ class HistoryIT {
     @Test
     void aProcessThatWasKilledTellsTheSamePast() throws IOException {
         Map<String, String> told = new LinkedHashMap<>();
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             Client http = server.client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
@@ -57,7 +57,7 @@ class HistoryIT {
 
     @Test
     void referencesAndRefundsAreFoundInFilesAfterAKill() throws IOException {
-        try (RunningServer server = startWithSmallFiles()) {
+        try (RunningServer server = withSmallFiles().asProcess().startReady()) {
             Client http = server.client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
@@ -72,7 +72,7 @@ class HistoryIT {
             }
             server.kill();
         }
-        try (RunningServer server = startWithSmallFiles()) {
+        try (RunningServer server = withSmallFiles().startReady()) {
             Client http = server.client();
             Got found = http.get("/v1/transfers?reference=o-1").expect(200);
             assertEquals(List.of("t-2", "r-2", "t-3", "r-3"), found.json().findValuesAsText("transaction_id"));
@@ -84,12 +84,8 @@ class HistoryIT {
         }
     }
 
-    private RunningServer startWithSmallFiles() throws IOException {
-        return Launch.on(data)
-                .with("ids.hot=50")
-                .with("ids.sealed=100")
-                .with("snapshot.events=500")
-                .startReady();
+    private Launch withSmallFiles() {
+        return Launch.on(data).with("ids.hot=50").with("ids.sealed=100").with("snapshot.events=500");
     }
 
     private static Got refund(Client http, String sale, String id) {

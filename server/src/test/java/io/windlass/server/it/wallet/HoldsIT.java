@@ -25,7 +25,7 @@ class HoldsIT {
     void aHoldOutlivesTheProcessAndEndsInTime() throws IOException {
         String capture = "{\"from_account\":\"alice\",\"transaction_id\":\"c-1\",\"amount\":\"4\"}";
         String paid;
-        try (RunningServer server = Launch.on(data).startReady()) {
+        try (RunningServer server = Launch.on(data).asProcess().startReady()) {
             // given two holds, of which one has paid a part
             Client http = server.client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * manual's dependency.
  */
 @Tag("client")
+@Tag("full")
 class ManualClientIT {
     private static final Pattern PROGRAM = Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
     private static final Pattern DEPENDENCY = Pattern.compile("```xml\n(<dependency>.*?)```", Pattern.DOTALL);

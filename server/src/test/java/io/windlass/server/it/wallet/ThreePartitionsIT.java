@@ -24,7 +24,7 @@ class ThreePartitionsIT {
 
     @Test
     void transfersStayInsideAPartitionAndCurrenciesReachAll() throws IOException {
-        try (RunningServer server = start("groups.money.partitions=3")) {
+        try (RunningServer server = launch("groups.money.partitions=3").startReady()) {
             Client http = server.client();
             http.get("/v1/info").expect(200).has("/groups/0/partitions", "3");
             assertEquals(Set.of("1", "2", "3"), openInEveryGroup(http, "USD"));
@@ -36,7 +36,8 @@ class ThreePartitionsIT {
             assertEquals(0, server.terminate(), server::stderr);
         }
         // The count of the first start stands, whatever is set later.
-        try (RunningServer server = start("groups.money.partitions=1")) {
+        try (RunningServer server =
+                launch("groups.money.partitions=1").asProcess().startReady()) {
             Client http = server.client();
             http.get("/v1/info").expect(200).has("/groups/0/partitions", "3");
             transferInside(http, "XYZ", "j");
@@ -44,14 +45,14 @@ class ThreePartitionsIT {
             booksBalance(http);
             server.kill();
         }
-        try (RunningServer server = start("groups.money.partitions=5")) {
+        try (RunningServer server = launch("groups.money.partitions=5").startReady()) {
             booksBalance(server.client());
             server.client().get("/v1/info").has("/groups/0/partitions", "3");
         }
     }
 
-    private RunningServer start(String setting) throws IOException {
-        return Launch.on(data).with(setting).with("log.segment.bytes=1048576").startReady();
+    private Launch launch(String setting) {
+        return Launch.on(data).with(setting).with("log.segment.bytes=1048576");
     }
 
     /** Opens a mint and a purse in each group; returns the partitions they are in. */

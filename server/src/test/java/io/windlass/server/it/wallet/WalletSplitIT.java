@@ -24,10 +24,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handles and ids from before a split, over the binary protocol and in batches. */
+@Tag("full")
 class WalletSplitIT {
     private static final List<String> CUSTOMERS =
             IntStream.range(0, 12).mapToObj(i -> "c" + i).toList();

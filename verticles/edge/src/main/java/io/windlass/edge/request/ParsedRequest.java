@@ -9,7 +9,6 @@ import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.partition.Published;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** A parsed request, with values in the order of the endpoint's fields and null for absent ones. */
@@ -57,7 +56,7 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
 
     @Override
     public long timeNanos() {
-        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        return published.timeNanos();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.edge.binary;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -108,5 +109,10 @@ final class EchoService implements Service {
     @Override
     public <T extends SharedTable> T shared(Class<T> type) {
         throw new Invariant("nothing is shared");
+    }
+
+    @Override
+    public long timeNanos() {
+        return new SystemClock().epochNanos();
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.edge.http;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Request;
@@ -189,5 +190,10 @@ final class CounterService implements Service {
 
     private static Moment moment(long sequence) {
         return new Moment(1, sequence, sequence);
+    }
+
+    @Override
+    public long timeNanos() {
+        return new SystemClock().epochNanos();
     }
 }

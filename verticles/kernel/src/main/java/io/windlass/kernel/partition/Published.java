@@ -17,6 +17,9 @@ public interface Published extends SharedTable.Source {
     @Override
     <T extends SharedTable> T shared(Class<T> type);
 
+    /** The node's wall clock, in nanoseconds since 1970. */
+    long timeNanos();
+
     /** The routes of the other systems. */
     default UserRoutes routes() {
         return UserRoutes.NONE;

@@ -2,6 +2,8 @@ package io.windlass.base.client;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
@@ -38,6 +40,29 @@ public final class Await {
         }
     }
 
+    /**
+     * Asks {@code source} again as long as its value says so, each time after the pause that the value names. Returns
+     * the last value after {@code patience}.
+     */
+    public static <T> T repeated(
+            Duration patience, T first, Supplier<T> source, Predicate<T> isRepeated, Function<T, Duration> pause) {
+        AtomicReference<T> last = new AtomicReference<>(first);
+        Duration delay = pause.apply(first);
+        if (delay.compareTo(patience) >= 0) {
+            return first;
+        }
+        try {
+            return polling()
+                    .pollDelay(delay)
+                    .pollInterval((polls, any) -> pause.apply(last.get()).plus(grown(polls)))
+                    .atMost(patience)
+                    .until(() -> last.updateAndGet(before -> source.get()), isRepeated.negate());
+        } catch (ConditionTimeoutException late) {
+            System.err.println("gave up repeating at " + last.get());
+            return last.get();
+        }
+    }
+
     /** Waits until {@code assertions} pass; a failure shows their last error. */
     public static void untilAsserted(ThrowingRunnable assertions) {
         polling().untilAsserted(assertions);
@@ -48,7 +73,11 @@ public final class Await {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .pollInterval((polls, last) -> Duration.ofMillis(Math.min(2L * polls, PAUSE_MILLIS_MAX)))
+                .pollInterval((polls, last) -> grown(polls))
                 .atMost(TIMEOUT);
+    }
+
+    private static Duration grown(int polls) {
+        return Duration.ofMillis(Math.min(2L * polls, PAUSE_MILLIS_MAX));
     }
 }

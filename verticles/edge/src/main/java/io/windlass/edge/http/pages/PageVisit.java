@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A request to a page of a feature.
@@ -62,7 +61,7 @@ record PageVisit(PageHead head, byte[] body, Published published, boolean isRela
 
     @Override
     public long timeNanos() {
-        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        return published.timeNanos();
     }
 
     /** Reads are strong, because a browser does not send the positions that it has seen. */

@@ -28,14 +28,14 @@ public record NodeResources(
         IntFunction<ReplicaLink> links,
         Directory directory,
         IntFunction<List<EventSink>> sinks) {
-    /** Creates resources with the system clock and a secure random source. */
+    /** Creates resources with a secure random source. */
     public static NodeResources real(
             Disk disk,
+            Clock clock,
             IntFunction<Pinning> pinning,
             IntFunction<ReplicaLink> links,
             Directory directory,
             IntFunction<List<EventSink>> sinks) {
-        return new NodeResources(
-                disk, new SystemClock(), new SecureRandom()::nextLong, pinning, links, directory, sinks);
+        return new NodeResources(disk, clock, new SecureRandom()::nextLong, pinning, links, directory, sinks);
     }
 }

@@ -3,7 +3,7 @@ package io.windlass.edge.node.routing;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts how often requests were refused because the node was full. Any thread. */
-final class FullCount {
+public final class FullCount {
     private static final LongAdder COUNT = new LongAdder();
 
     private FullCount() {}
@@ -13,7 +13,7 @@ final class FullCount {
     }
 
     /** The count since the process started. */
-    static long sum() {
+    public static long sum() {
         return COUNT.sum();
     }
 }

@@ -149,6 +149,16 @@ final class HostedGroups {
         return named(feature.group());
     }
 
+    /** Whether the group of a feature refuses a request for lack of room. The refusal is counted. */
+    boolean isFull(Feature<?> feature) {
+        HostedGroup group = home(feature);
+        boolean isFull = group.isThere() && group.admission().isFull();
+        if (isFull) {
+            FullCount.add();
+        }
+        return isFull;
+    }
+
     HostedGroup named(String group) {
         return groups.getOrDefault(group, HostedGroup.NONE);
     }

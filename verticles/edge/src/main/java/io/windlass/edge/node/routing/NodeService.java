@@ -19,6 +19,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.RunService;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.partition.Watch;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.function.IntConsumer;
 /** The entry point to a node's partitions: routes each request and returns its reply. */
 public final class NodeService implements Service, RunService {
     private final Vertx vertx;
+    private final Clock clock;
     private final SharedTables sharedTables;
     private final ReplyMailboxes callers = new ReplyMailboxes();
     private volatile Forwarding forwarding = Forwarding.none(callers);
@@ -42,8 +44,9 @@ public final class NodeService implements Service, RunService {
     private volatile boolean open;
 
     /** Creates the service, which refuses requests until {@link #open}. */
-    public NodeService(Vertx vertx) {
+    public NodeService(Vertx vertx, Clock clock) {
         this.vertx = vertx;
+        this.clock = clock;
         this.groups = new HostedGroups(vertx);
         this.sharedTables = new SharedTables(groups);
         this.relays = new Relays(groups);
@@ -200,17 +203,12 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public boolean isFull(Feature<?> feature) {
-        HostedGroup group = groups.home(feature);
-        boolean isFull = open && group.isThere() && group.admission().isFull();
-        if (isFull) {
-            FullCount.add();
-        }
-        return isFull;
+        return open && groups.isFull(feature);
     }
 
-    /** The number of requests that were refused because the node was full. */
-    public long timesFull() {
-        return FullCount.sum();
+    @Override
+    public long timeNanos() {
+        return clock.epochNanos();
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.Pinning;
+import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.resp.RespSettings;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.answer.Answer;
@@ -74,7 +75,7 @@ final class FaultyNode implements AutoCloseable {
 
     FaultyNode(Path files) throws IOException, InterruptedException {
         disk = FileDisk.open(files);
-        NodeService service = new NodeService(vertx);
+        NodeService service = new NodeService(vertx, new SystemClock());
         Ready ready = new Ready(new CountDownLatch(1), failures);
         partition = partition(ready);
         service.host("money", List.of(partition));
@@ -134,7 +135,12 @@ final class FaultyNode implements AutoCloseable {
         vertx.deployVerticle(reader).await();
         PartitionVerticle made = new PartitionVerticle(
                 NodeResources.real(
-                        disk, any -> Pinning.off(), any -> ReplicaLink.NONE, Directory.NONE, none -> List.of()),
+                        disk,
+                        new SystemClock(),
+                        any -> Pinning.off(),
+                        any -> ReplicaLink.NONE,
+                        Directory.NONE,
+                        none -> List.of()),
                 raft,
                 reader,
                 reader,
