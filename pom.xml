@@ -55,7 +55,11 @@
     <unit.excludedTags>release</unit.excludedTags>
     <it.tags/>
     <it.excludedTags>release</it.excludedTags>
-    <!-- Modules are tested side by side. The kernel and the server, which have the machine alone, take two. -->
+    <!-- The share of each test's seeds that an earlier part of the run has tried. -->
+    <seeds.done>0</seeds.done>
+    <!-- Whether to leave out the S3 server and the generator of clients, which few tests need. -->
+    <tools.skip>false</tools.skip>
+    <!-- Modules are tested side by side. The kernel and the server, which have the machine alone, take more. -->
     <unit.forks>1</unit.forks>
     <!-- With three on two processors, two clusters can keep a third node from starting. -->
     <it.forks>2</it.forks>
@@ -656,7 +660,7 @@
             </includes>
             <groups>${unit.tags}</groups>
             <excludedGroups>${unit.excludedTags}</excludedGroups>
-            <argLine>-ea ${unit.jvm} "@${conf}/${jvm.options}"</argLine>
+            <argLine>-ea ${unit.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
             </properties>
@@ -668,7 +672,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
-            <argLine>-ea ${quick.jvm} "@${conf}/${jvm.options}"</argLine>
+            <argLine>-ea ${quick.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <groups>${it.tags}</groups>
@@ -833,6 +837,7 @@
                   <jvm>${second.jdk}/bin/java</jvm>
                   <argLine>-ea ${unit.jvm} "@${conf}/jvm-25.options"</argLine>
                   <test>${second.jdk.tests}</test>
+                  <groups>!release</groups>
                   <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                   <reportsDirectory>${project.build.directory}/surefire-second-jdk-reports</reportsDirectory>
                 </configuration>
@@ -853,6 +858,7 @@
                   <jvm>${second.jdk}/bin/java</jvm>
                   <argLine>-ea ${quick.jvm} "@${conf}/jvm-25.options"</argLine>
                   <test>${second.jdk.its}</test>
+                  <groups>!release</groups>
                   <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                   <reportsDirectory>${project.build.directory}/failsafe-second-jdk-reports</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-second-jdk-reports/summary.xml</summaryFile>

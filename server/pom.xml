@@ -15,7 +15,8 @@
   <name>Windlass server</name>
 
   <properties>
-    <unit.forks>2</unit.forks>
+    <!-- Tests with nodes often wait, and a third fork works meanwhile. -->
+    <unit.forks>3</unit.forks>
     <!-- The pages of the manual are tests of one class. -->
     <it.parallel>true</it.parallel>
   </properties>
@@ -213,6 +214,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
+              <skip>${tools.skip}</skip>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <artifactItems>
                 <artifactItem>
@@ -233,6 +235,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
+              <skip>${tools.skip}</skip>
               <outputDirectory>${project.build.directory}/generator</outputDirectory>
               <stripVersion>true</stripVersion>
               <artifactItems>
@@ -344,14 +347,9 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Tests record the events and answers that they meet in this directory, and one check reads it last. -->
+    <!-- Tests record the events and answers that they meet in -Dwindlass.coverage, and this check reads them last. -->
     <profile>
       <id>coverage</id>
-      <activation>
-        <property>
-          <name>windlass.coverage</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>
@@ -366,6 +364,7 @@
                 </goals>
                 <configuration>
                   <test>CoverageCheck</test>
+                  <groups>!release</groups>
                   <forkCount>1</forkCount>
                 </configuration>
               </execution>

@@ -14,6 +14,11 @@
   <artifactId>windlass-edge</artifactId>
   <name>Windlass edge</name>
 
+  <properties>
+    <!-- Its tests often wait, and other modules wait for it. -->
+    <unit.forks>2</unit.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.windlass</groupId>

@@ -14,6 +14,11 @@
   <artifactId>windlass-metrics</artifactId>
   <name>Windlass metrics</name>
 
+  <properties>
+    <!-- Its tests often wait, and other modules wait for it. -->
+    <unit.forks>2</unit.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.windlass</groupId>

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs seeds in every build: first those that once found a bug, then 100 others. */
+/** Runs seeds in every build: first those that have found a bug, real or planted, then 100 others. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SimulationTest {
     @Order(1)
     @ParameterizedTest
-    @ValueSource(longs = {19, 1_725, 1_905, 4_450})
+    @ValueSource(longs = {14, 19, 20, 43, 85, 88, 94, 101, 114, 150, 272, 313, 1_725, 1_905, 4_450, 4_576})
     void aSeedThatHasFoundSomethingStaysGreen(long seed) {
         assertHolds(seed);
     }

@@ -10,6 +10,7 @@ import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,10 +22,16 @@ class ClusterSimulationTest {
 
     private static final long FIRST = Long.getLong("windlass.first", 1L);
 
-    /** Seeds that once found a bug and that the tests below do not run anyway. */
+    /** Seeds that have found a bug, real or planted. */
     @ParameterizedTest
     @ValueSource(
             longs = {
+                24,
+                39,
+                44,
+                59,
+                368,
+                1_543,
                 100_396,
                 103_753,
                 7_702_535,
@@ -43,28 +50,33 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("seeds")
     void everyInvariantHoldsWithThreeNodes() throws InterruptedException {
-        assertTrue(new SeedRuns(seed -> run(seed, 3), FIRST, SeedCount.of(200)).run());
+        assertHolds(seed -> run(seed, 3), 200);
     }
 
     @Test
+    @Tag("seeds")
     void everyInvariantHoldsWithFiveNodes() throws InterruptedException {
-        assertTrue(new SeedRuns(seed -> run(seed, 5), FIRST, SeedCount.of(20)).run());
+        assertHolds(seed -> run(seed, 5), 20);
     }
 
     @Test
+    @Tag("seeds")
     void everyInvariantHoldsWhilePartitionsSplit() throws InterruptedException {
-        assertTrue(new SeedRuns(SplitSimulation::run, FIRST, SeedCount.of(40)).run());
+        assertHolds(SplitSimulation::run, 40);
     }
 
     @Test
+    @Tag("seeds")
     void everyInvariantHoldsWhenDisksGoBackInTime() throws InterruptedException {
-        assertTrue(new SeedRuns(SimulationMain::rollbacks, FIRST, SeedCount.of(12)).run());
+        assertHolds(SimulationMain::rollbacks, 12);
     }
 
     @Test
+    @Tag("seeds")
     void everyInvariantHoldsWhileReplicasMove() throws InterruptedException {
-        assertTrue(new SeedRuns(PlacedSimulation::run, FIRST, SeedCount.of(30)).run());
+        assertHolds(PlacedSimulation::run, 30);
     }
 
     @ParameterizedTest
@@ -83,11 +95,22 @@ class ClusterSimulationTest {
         assertEquals(Optional.empty(), PlacedSimulation.run(seed).failure());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {9, 13, 30})
+    void aSeedWithSplitsThatHasFoundSomethingStaysGreen(long seed) {
+        assertEquals(Optional.empty(), SplitSimulation.run(seed).failure());
+    }
+
     @Seeds(3)
     void theSameSeedIsTheSameRun(long seed) {
         long hash = run(seed, 3).hash();
         assertEquals(hash, run(seed, 3).hash());
         assertNotEquals(hash, run(-seed, 3).hash());
+    }
+
+    private static void assertHolds(LongFunction<Result> simulation, int seeds) throws InterruptedException {
+        long done = SeedCount.done(seeds);
+        assertTrue(new SeedRuns(simulation, FIRST + done, SeedCount.of(seeds) - done).run());
     }
 
     private static Result run(long seed, int nodes) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @Tag("seeded")
+@Tag("seeds")
 @ExtendWith(SeedsExtension.class)
 public @interface Seeds {
     /** The number of seeds. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 final class SeedsExtension implements TestTemplateInvocationContextProvider {
     private static final String ONE_SEED = "seed";
     private static final String FIRST = "windlass.first";
+    private static final String ONLY_IN_FULL = "full";
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -31,9 +32,16 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
         int count = context.getRequiredTestMethod().getAnnotation(Seeds.class).value();
         // Mixed, because the first draws of java.util.Random hardly differ for 1, 2, 3.
         long first = Long.getLong(FIRST, 1L);
-        return LongStream.range(first, first + SeedCount.of(count))
+        long done = context.getTags().contains(ONLY_IN_FULL) ? 0 : SeedCount.done(count);
+        return LongStream.range(first + done, first + SeedCount.of(count))
                 .map(Hashes::mix)
                 .mapToObj(Run::new);
+    }
+
+    /** An earlier part of the run may have tried a test's only seed. */
+    @Override
+    public boolean mayReturnZeroTestTemplateInvocationContexts(ExtensionContext context) {
+        return true;
     }
 
     private record Run(long seed) implements TestTemplateInvocationContext {
