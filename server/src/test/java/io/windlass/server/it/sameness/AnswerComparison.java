@@ -11,12 +11,17 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds what this build has changed in an answer of the release. A new member of an object is no change.
+ * Finds what this build has changed in an answer of the release. A new member of an object is no change, unless it may
+ * show data that the release has kept back.
  *
  * @param skew how far apart two times may be that the nodes have read from their clocks
  * @param mayMove whether an item of the list with that path may have another place in it
+ * @param isForUser whether the answer goes to a user's token, for which every new member counts
  */
-record AnswerComparison(Duration skew, BiPredicate<String, JsonNode> mayMove) {
+record AnswerComparison(Duration skew, BiPredicate<String, JsonNode> mayMove, boolean isForUser) {
+    /** The objects whose members are named by clients. */
+    private static final Pattern OF_DATA = Pattern.compile(".*/(metadata|headers|labels|annotations|metric)(/.*)?");
+
     /** The programs choose their own times in the year 2099, and those must be equal. */
     private static final Pattern TIME = Pattern.compile("(?!2099)\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:[\\d.]+Z");
 
@@ -45,6 +50,12 @@ record AnswerComparison(Duration skew, BiPredicate<String, JsonNode> mayMove) {
             old.properties()
                     .forEach(member -> found.addAll(
                             at(path + "/" + member.getKey(), member.getValue(), now.path(member.getKey()))));
+            if (isForUser || OF_DATA.matcher(path).matches()) {
+                now.properties().stream()
+                        .filter(member -> !old.has(member.getKey()))
+                        .forEach(member -> found.add(Difference.of(
+                                path + "/" + member.getKey(), MissingNode.getInstance(), member.getValue())));
+            }
             return found;
         }
         if (old.isArray() && now.isArray()) {

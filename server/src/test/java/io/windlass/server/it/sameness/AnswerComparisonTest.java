@@ -22,6 +22,21 @@ class AnswerComparisonTest {
     }
 
     @Test
+    void anAddedMemberOfDataIsAChange() throws IOException {
+        assertEquals("/body/metadata/tier absent 1", differences("{'metadata':{}}", "{'metadata':{'tier':1}}"));
+    }
+
+    @Test
+    void anAddedMemberIsAChangeForAUser() throws IOException {
+        AnswerComparison forUser = new AnswerComparison(Duration.ZERO, (list, item) -> false, true);
+
+        assertEquals(
+                1,
+                forUser.between(JSON.readTree("{}"), JSON.readTree("{\"email\":1}"))
+                        .size());
+    }
+
+    @Test
     void anAddedOrMissingItemIsOneDifference() throws IOException {
         assertEquals("/body/1 absent 9", differences("[1,2,3]", "[1,9,2,3]"));
         assertEquals("/body/0(a) {'hold_id':'a'} absent", differences("[{'hold_id':'a'},2]", "[2]"));
@@ -60,7 +75,7 @@ class AnswerComparisonTest {
     private static String differences(int partitions, String ofRelease, String ofBuild) throws IOException {
         Line line = Line.of(1, "GET /v1/transfers");
         DrawnValues drawn = new DrawnValues(partitions);
-        return new AnswerComparison(Duration.ofMinutes(1), (list, item) -> drawn.mayMove(line, list, item))
+        return new AnswerComparison(Duration.ofMinutes(1), (list, item) -> drawn.mayMove(line, list, item), false)
                 .between(drawn.hidden(line, answer(ofRelease)), drawn.hidden(line, answer(ofBuild))).stream()
                         .map(one -> one.member() + " " + one.ofRelease() + " " + one.ofBuild())
                         .collect(Collectors.joining(", "))

@@ -57,6 +57,16 @@ class PlantedAnswersIT {
         assertFound(mutant, "friends", "as courier\\d+ GET \\S+/nearby\\s+member: +/body/friends/0\\s+release: absent");
     }
 
+    @Test
+    void aFriendReadsThePrivateMetadataOfAUser() throws IOException {
+        SourceMutant mutant = new SourceMutant(
+                "verticles/friends/src/main/java/io/windlass/features/friends/FindUser.java",
+                "new UserProfile(profile.id(), profile.name(), List.of())",
+                "profile");
+
+        assertFound(mutant, "friends", "as \\S+ GET /v1/users/.*\\s+member: +/body/metadata/\\w+\\s+release: absent");
+    }
+
     private void assertFound(SourceMutant mutant, String system, String fault) throws IOException {
         Plan plan = new Plan(1, false, Optional.of(checkoutOf(mutant)), CorrectedAnswers.read());
 

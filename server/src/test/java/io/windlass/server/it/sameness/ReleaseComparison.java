@@ -168,8 +168,10 @@ final class ReleaseComparison {
         JsonNode ofRelease = answer(release, drawnByRelease, line);
         JsonNode other = ofBuild.join();
         Duration skew = Duration.ofNanos(System.nanoTime() - startNanos).plusSeconds(1);
-        AnswerComparison comparison =
-                new AnswerComparison(skew, (list, item) -> drawnByRelease.mayMove(line, list, item));
+        AnswerComparison comparison = new AnswerComparison(
+                skew,
+                (list, item) -> drawnByRelease.mayMove(line, list, item),
+                !line.bearer().isEmpty());
         boolean areFinal =
                 ofRelease.path("final").asBoolean() && other.path("final").asBoolean();
         return new Answers(ofRelease, comparison.between(ofRelease, other), areFinal);

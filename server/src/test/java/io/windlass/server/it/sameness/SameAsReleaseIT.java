@@ -1,7 +1,7 @@
 package io.windlass.server.it.sameness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.it.sameness.ReleaseComparison.Plan;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -78,14 +79,23 @@ class SameAsReleaseIT {
         DrawnProgram program = new DrawnProgram(seed + (isUpgraded ? -partitions : partitions));
         List<String> faults = new Plan(partitions, isUpgraded, Optional.empty(), corrected)
                 .faultsOf(program.withUpgrade(SYSTEMS), directory);
-        assertTrue(
-                faults.isEmpty(),
-                () -> REPORT.formatted(
-                        seed,
-                        String.join("\n", faults),
-                        CorrectedAnswers.FILE,
-                        test.getTestMethod().orElseThrow().getName(),
-                        SYSTEM.map(name -> " -Dwindlass.system=" + name).orElse("")));
+        String name = test.getTestMethod().orElseThrow().getName();
+        if (!faults.isEmpty()) {
+            String report = REPORT.formatted(
+                    seed,
+                    faults.stream().distinct().collect(Collectors.joining("\n")),
+                    CorrectedAnswers.FILE,
+                    name,
+                    SYSTEM.map(system -> " -Dwindlass.system=" + system).orElse(""));
+            tell(report);
+            fail(report);
+        }
+        tell(name + ": the answers are the same with seed " + seed);
         PASSED.incrementAndGet();
+    }
+
+    /** The runs take minutes, so {@code scripts/test} shows these lines at once. */
+    private static void tell(String text) {
+        text.lines().forEach(line -> System.out.println("oracle: " + line));
     }
 }
