@@ -228,8 +228,11 @@ class ProductionIT {
             String alert = "{\"labels\":{\"rack\":\"r" + rack + "\",\"host\":\"h%d\"}}";
             String alerts =
                     IntStream.range(0, 100).mapToObj(alert::formatted).collect(Collectors.joining(",", "[", "]"));
-            cluster.client(1 + rack % 3, OTHER).post("/api/v2/alerts", alerts).expect(200);
-            cluster.client(3 - rack % 3, OTHER).get("/api/v2/silences").expect(200);
+            cluster.client(1 + rack % 3, OTHER)
+                    .plain()
+                    .post("/api/v2/alerts", alerts)
+                    .expect(200);
+            cluster.client(3 - rack % 3, OTHER).plain().get("/api/v2/silences").expect(200);
         }
         for (int node = 1; node <= 3; node++) {
             Client http = cluster.client(node, OTHER);

@@ -197,7 +197,7 @@ class EndUserIT {
         send("POST /v1/users/busy/rate", "{'rate':1}").has("/rate", "1");
 
         Await.until(() -> busy.get("/v1/hotels").status() == 429);
-        node.token(node.owner(), "user=calm").get("/v1/hotels").expect(200);
+        node.token(node.owner(), "user=calm").plain().get("/v1/hotels").expect(200);
     }
 
     @Test

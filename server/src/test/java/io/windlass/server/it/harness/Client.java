@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Speaks HTTP/1.1 to one server, as the manual asks of a program: it sends the positions that it has seen, and repeats
- * a request whose problem says {@code "retry":"same-id"}. A test of such a problem uses {@link #plain}.
+ * a request whose problem says {@code "retry":"same-id"}. It never repeats after a 500. A test of such a problem, or of its absence, uses {@link #plain}.
  *
  * @param base its address
  * @param http carries the requests, and decides which certificates are trusted
@@ -142,10 +142,10 @@ public record Client(URI base, HttpClient http, String key, Optional<SeenPositio
                 : first;
     }
 
-    /** A position that the test has given wins. */
+    /** A position that the test has given wins, and a strong read must be right without one. */
     private static HttpRequest withPositions(HttpRequest request, String positions) {
         boolean hasOwn = request.headers().firstValue(SeenPositions.HEADER).isPresent()
-                || request.uri().toString().matches(".*[?&]position=.*");
+                || request.uri().toString().matches(".*[?&](position=|consistency=strong).*");
         return hasOwn || positions.isEmpty()
                 ? request
                 : HttpRequest.newBuilder(request, (name, value) -> true)

@@ -64,6 +64,14 @@ class ClientTest {
     }
 
     @Test
+    void anInternalErrorIsNotHiddenByARetry() {
+        refuse(500, "same-id", 0);
+        succeed("1:1");
+
+        client.post("/", "{}").expect(500);
+    }
+
+    @Test
     void aPauseBeyondItsPatienceEndsTheRetries() {
         refuse(429, "same-id", 3_600);
         succeed("1:1");
@@ -73,15 +81,16 @@ class ClientTest {
 
     @Test
     void theNewestPositionOfEachPartitionIsSentWithAnyKeyUnlessTheTestGivesOne() {
-        List.of("2:5,1:9", "1:7", "1:10", "1:10", "1:10").forEach(this::succeed);
+        List.of("2:5,1:9", "1:7", "1:10", "1:10", "1:10", "1:10").forEach(this::succeed);
 
         client.post("/", "{}");
         client.get("/");
         client.withKey("other").get("/");
         client.get("/");
         client.get("/?position=3:1");
+        client.get("/?consistency=strong");
 
-        assertEquals(List.of("", "1:9,2:5", "1:9,2:5", "1:10,2:5", ""), positions);
+        assertEquals(List.of("", "1:9,2:5", "1:9,2:5", "1:10,2:5", "", ""), positions);
     }
 
     @Test

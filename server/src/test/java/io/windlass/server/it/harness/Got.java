@@ -39,9 +39,10 @@ public record Got(int status, HttpHeaders headers, String body) {
         return header("Idempotency-Replayed").equals("true");
     }
 
-    /** Whether this is a problem that tells the client to send the same request again. */
+    /** Whether this is a problem that tells the client to send the same request again, and that is no bug. */
     boolean asksForRetry() {
-        return header("Content-Type").equals("application/problem+json")
+        return status != 500
+                && header("Content-Type").equals("application/problem+json")
                 && !body.isEmpty()
                 && at("/retry").equals("same-id");
     }
