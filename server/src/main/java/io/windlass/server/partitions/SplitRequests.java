@@ -38,7 +38,6 @@ import java.util.function.Supplier;
  * partitions.
  */
 record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes) {
-    /** A node of an earlier format cannot take samples. */
     Future<Answer> split(String name, int count, boolean isDryRun) {
         Optional<PartitionGroup> found = maker.config()
                 .groups()

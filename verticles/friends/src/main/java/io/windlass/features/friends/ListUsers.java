@@ -46,7 +46,6 @@ record ListUsers(
     private record Matches(List<UserProfile> users, Optional<String> reached) {}
 
     private record FindMatches(ListUsers list, String search) implements RowLookup<Friends, Matches> {
-
         private static final int LOOKED_AT = 1_000;
 
         @Override

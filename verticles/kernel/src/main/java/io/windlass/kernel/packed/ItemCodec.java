@@ -6,7 +6,6 @@ import java.util.function.IntConsumer;
 
 /** Carries {@link PackedItems} to the node that decides them, and their outcomes back, without rendering a success. */
 public interface ItemCodec {
-
     ItemOutcomes outcomes();
 
     /** Writes the items for {@link io.windlass.kernel.feature.PackedFeature#readItems}. */

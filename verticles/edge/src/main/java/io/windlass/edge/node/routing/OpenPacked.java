@@ -30,7 +30,6 @@ final class OpenPacked<S> implements OpenCommands {
 
     private final Feature<S> feature;
     private final Codecs codecs;
-
     private final PackedCommands<S> packed;
     private int[] places;
 

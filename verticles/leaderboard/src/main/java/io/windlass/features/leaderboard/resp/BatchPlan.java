@@ -37,7 +37,6 @@ record BatchPlan(
         RespBatch batch,
         boolean isTransaction,
         KeyRule rule,
-
         KeyLease lease,
         int partitions,
         Map<Integer, Served> served) {
@@ -239,7 +238,6 @@ record BatchPlan(
     }
 
     private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines) {
-
         Map<Integer, Served> parts = new TreeMap<>();
         return inner(watches, lines, parts).begin().transform(end -> {
             parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 public record KeptVolume(PaymentVolume asked, long untilNanos, List<PaymentVolume.Hour> kept)
         implements PaymentListing<PaymentVolume.Hour> {
-
     public static Plan<Payments> plan(PaymentVolume asked) {
         if (asked.cursor().isPresent()) {
             return new ListWalk<>(asked);
