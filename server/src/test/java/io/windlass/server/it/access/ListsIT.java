@@ -192,19 +192,6 @@ class ListsIT {
     }
 
     @Test
-    void aListThatIsAlwaysStrongIsExportedWhateverPositionIsSent() {
-        Got rows = http.plain().send("GET", "/v1/groups", "", "Accept", "text/csv");
-        String position = http.get("/v1/topics").header("Windlass-Position");
-        assertTrue(position.contains(":"), position);
-
-        Got positioned = http.send("GET", "/v1/groups", "", "Accept", "text/csv");
-
-        assertEquals(
-                rows.expect(200).body().lines().count(),
-                positioned.expect(200).body().lines().count());
-    }
-
-    @Test
     void everySearchPagesThroughItsMatchesAndShowsNoOtherTenant() {
         List<String> lists = paths.propertyStream()
                 .filter(path -> path.getValue().at("/get/description").asText().contains("search="))

@@ -13,7 +13,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Speaks HTTP/1.1 to one server, as the manual asks of a program: it sends the positions that it has seen, and repeats
- * a request whose problem says {@code "retry":"same-id"}. It never repeats after a 500. A test of such a problem, or of its absence, uses {@link #plain}.
+ * a request whose problem says {@code "retry":"same-id"}. It never repeats after a 500. A test of such a problem,
+ * or of its absence, uses {@link #plain}.
  *
  * @param base its address
  * @param http carries the requests, and decides which certificates are trusted
