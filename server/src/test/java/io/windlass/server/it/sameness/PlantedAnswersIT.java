@@ -89,6 +89,8 @@ class PlantedAnswersIT {
         String script = ShortLived.jdk("java", options).stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" ", "#!/bin/sh\nexec ", " \"$@\"\n"));
+        Path conf = Files.createDirectory(directory.resolve("conf"));
+        Files.copy(Project.root().resolve("conf/windlass.yaml"), conf.resolve("windlass.yaml"));
         Path run = Files.createDirectory(directory.resolve("scripts")).resolve("run");
         Files.setPosixFilePermissions(Files.writeString(run, script), PosixFilePermissions.fromString("rwx------"));
         return directory;
