@@ -63,6 +63,7 @@
     <unit.forks>1</unit.forks>
     <!-- With three on two processors, two clusters can keep a third node from starting. -->
     <it.forks>2</it.forks>
+    <it.order>alphabetical</it.order>
     <!-- Whether tests with @Execution(CONCURRENT) run side by side within a class. -->
     <it.parallel>false</it.parallel>
     <test.timeout.seconds>600</test.timeout.seconds>
@@ -674,7 +675,7 @@
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
             <argLine>-ea ${quick.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
             <forkCount>${it.forks}</forkCount>
-            <runOrder>alphabetical</runOrder>
+            <runOrder>${it.order}</runOrder>
             <groups>${it.tags}</groups>
             <excludedGroups>${it.excludedTags}</excludedGroups>
             <properties>

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class HotelIT {
     private Path data;
 
     @Test
+    @Tag("full")
     void reservationsAndMoneyAgreeWhenTheNodeIsKilled() throws IOException {
         List<String> payments = new ArrayList<>();
         List<String> ids = new ArrayList<>();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ public class MetricsIT {
     }
 
     @Test
+    @Tag("full")
     void samplesAndJobsOutliveAKill() throws IOException {
         try (ScrapedTarget target = new ScrapedTarget()) {
             outliveAKill(target);

@@ -99,6 +99,7 @@ class ClientIT {
     }
 
     @Test
+    @Tag("full")
     void aServerThatIsKilledInTheMiddleGivesEveryTransferOneOutcome() throws Exception {
         RunningServer server = Launch.on(data).asProcess().startReady();
         try {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class HistoryIT {
     }
 
     @Test
+    @Tag("full")
     void referencesAndRefundsAreFoundInFilesAfterAKill() throws IOException {
         try (RunningServer server = withSmallFiles().asProcess().startReady()) {
             Client http = server.client();

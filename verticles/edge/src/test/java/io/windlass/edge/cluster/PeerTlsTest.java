@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.windlass.base.client.Await;
+import io.windlass.edge.listener.CertificateDraft;
 import io.windlass.edge.listener.TestAuthority;
 import io.windlass.edge.listener.TestCertificate;
 import io.windlass.kernel.ports.ReplicaLink;
@@ -83,16 +84,16 @@ class PeerTlsTest {
         start("a", authority, authority);
         TestCertificate first = start("b", wrong, wrong);
         TestCertificate second = authority.sign("second");
-        new TestCertificate(first.directory(), second.store(), second.certificate()).write(Instant.ofEpochSecond(2));
+        new TestCertificate(first.directory(), second.key(), second.certificate()).write(Instant.ofEpochSecond(2));
         cluster.awaitConnected("a", "b");
     }
 
     @Test
     void aCertificateThatPeersWouldRejectIsRefusedWhenItIsLoaded() throws Exception {
         for (TestCertificate bad : List.of(
-                authority.sign("a", "-ext", "eku=serverAuth"),
-                authority.sign("a", "-ext", "eku=clientAuth"),
-                authority.sign("a", "-startdate", "-1y"),
+                authority.sign(CertificateDraft.of("a").onlyForServers()),
+                authority.sign(CertificateDraft.of("a").onlyForClients()),
+                authority.sign(CertificateDraft.of("a").expired()),
                 authority.sign("wiki.example"),
                 wrong().sign("a"))) {
             String why = assertThrows(
@@ -106,8 +107,8 @@ class PeerTlsTest {
     @Test
     void aNewcomerNeedsItsNameAndAMemberItsNameOrHost() throws Exception {
         TestCertificate wiki = authority.sign("wiki.example");
-        TestCertificate host = authority.sign("host", "-ext", "san=ip:127.0.0.1");
-        TestCertificate named = authority.sign("other", "-ext", "san=dns:c");
+        TestCertificate host = authority.sign(CertificateDraft.of("host").withAddress("127.0.0.1"));
+        TestCertificate named = authority.sign(CertificateDraft.of("other").withDnsName("c"));
         OwnData data = new OwnData();
         data.cluster("id");
         cluster.start("a");
@@ -137,7 +138,7 @@ class PeerTlsTest {
         assertFalse(cluster.node("b").network().isReachable("a"));
         assertFalse(cluster.node("a").network().isReachable("b"));
         TestCertificate named = authority.sign("b");
-        new TestCertificate(wiki.directory(), named.store(), named.certificate()).write(Instant.EPOCH);
+        new TestCertificate(wiki.directory(), named.key(), named.certificate()).write(Instant.EPOCH);
         cluster.awaitConnected("a", "b");
     }
 

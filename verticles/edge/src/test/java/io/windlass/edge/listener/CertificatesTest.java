@@ -68,8 +68,9 @@ class CertificatesTest {
         TestAuthority authority = TestAuthority.make(directory, "authority");
 
         for (TestCertificate bad : List.of(
-                authority.sign("expired", "-startdate", "-1y"), authority.sign("client", "-ext", "eku=clientAuth"))) {
-            new TestCertificate(directory, bad.store(), bad.certificate()).write(Instant.EPOCH);
+                authority.sign(CertificateDraft.of("expired").expired()),
+                authority.sign(CertificateDraft.of("client").onlyForClients()))) {
+            new TestCertificate(directory, bad.key(), bad.certificate()).write(Instant.EPOCH);
             String why = assertThrows(CompletionException.class, () -> await(certificates.look()))
                     .getMessage();
             assertTrue(why.contains("clients reject"), why);

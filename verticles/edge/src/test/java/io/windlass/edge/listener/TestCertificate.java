@@ -1,54 +1,35 @@
 package io.windlass.edge.listener;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A certificate of a test that signs itself, with its key.
+ * A certificate of a test, with its key.
  *
  * @param directory where its files are
  */
-public record TestCertificate(Path directory, KeyStore store, X509Certificate certificate) {
-    static final char[] PASSWORD = "changeit".toCharArray();
-
-    /** A new one; its files are not written. */
+public record TestCertificate(Path directory, PrivateKey key, X509Certificate certificate) {
+    /** A new one that signs itself; its files are not written. */
     public static TestCertificate make(Path directory, String name) throws Exception {
-        Path file = directory.resolve(name + ".p12");
-        keytool(file, "-genkeypair", "-alias", "node", "-dname", "CN=" + name);
-        KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD);
-        return new TestCertificate(directory, store, (X509Certificate) store.getCertificate("node"));
+        return CertificateDraft.of(name).signItself(directory);
     }
 
-    /** Has keytool make a key in a store. */
-    static void keytool(Path store, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        // Protecting the store and optimizing keytool's code would take most of its time.
-        command.add("-J-XX:TieredStopAtLevel=1");
-        for (String step : List.of("keyPbe", "certPbe", "mac")) {
-            command.add("-J-Dkeystore.pkcs12." + step + "IterationCount=1");
-        }
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-keyalg", "EC", "-storetype", "PKCS12"));
-        command.addAll(List.of("-storepass", new String(PASSWORD), "-keystore", store.toString()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        byte[] output = process.getInputStream().readAllBytes();
-        if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-            throw new AssertionError("keytool: " + new String(output, StandardCharsets.UTF_8));
-        }
+    /** Returns a store that holds it and its key, under an empty password. */
+    public KeyStore store() throws Exception {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("node", key, new char[0], new X509Certificate[] {certificate});
+        return store;
     }
 
     /** The files as a server takes them. */
@@ -61,7 +42,7 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
     /** Writes its files as if at this time. */
     public TestCertificate write(Instant time) throws Exception {
         writeCertificate(time);
-        write("key.pem", "PRIVATE KEY", store.getKey("node", PASSWORD).getEncoded(), time);
+        write("key.pem", "PRIVATE KEY", key.getEncoded(), time);
         return this;
     }
 
@@ -74,7 +55,7 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
     public SSLSocket connect(int port, String protocol) throws Exception {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, PASSWORD);
+        trusted.load(null, null);
         trusted.setCertificateEntry("node", certificate);
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");

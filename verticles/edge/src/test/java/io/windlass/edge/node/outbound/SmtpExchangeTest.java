@@ -58,7 +58,7 @@ class SmtpExchangeTest {
     static void makeCertificate(@TempDir Path directory) throws Exception {
         TestCertificate made = TestCertificate.make(directory, "localhost").write(Instant.EPOCH);
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-        keys.init(made.store(), "changeit".toCharArray());
+        keys.init(made.store(), new char[0]);
         ownCertificate = SSLContext.getInstance("TLS");
         ownCertificate.init(keys.getKeyManagers(), null, null);
         pem = new Secret("", directory.resolve("cert.pem").toString());
