@@ -46,6 +46,7 @@
          cache would have 48 MB, and a long run would compile the same methods again and again. -->
     <quick.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:-UseCodeCacheFlushing -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick.jvm>
     <unit.jvm>${quick.jvm} -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m</unit.jvm>
+    <it.jvm>${quick.jvm}</it.jvm>
     <!-- The tests that run on a second JDK as well. -->
     <second.jdk.tests>**/edge/disk/*Test,**/edge/node/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,TlsTest,BinaryTlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
     <second.jdk.its>RestartIT,WalletIT,BinaryIT,MetricsIT</second.jdk.its>
@@ -673,7 +674,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
-            <argLine>-ea ${quick.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
+            <argLine>-ea ${it.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
             <forkCount>${it.forks}</forkCount>
             <runOrder>${it.order}</runOrder>
             <groups>${it.tags}</groups>
@@ -755,6 +756,19 @@
         <javac.werror>-XDwerror=off</javac.werror>
         <javac.errorprone>-XDerrorprone=off</javac.errorprone>
         <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- The first part of scripts/test. Its *IT often wait, and further forks work meanwhile. The longest have late
+         names, and begin first. None measures memory, so they take the cheaper collector of the unit tests. -->
+    <profile>
+      <id>short</id>
+      <properties>
+        <it.forks>4</it.forks>
+        <it.order>reversealphabetical</it.order>
+        <it.jvm>${unit.jvm}</it.jvm>
+        <tools.skip>true</tools.skip>
+        <unit.excludedTags>full,alone,release</unit.excludedTags>
+        <it.excludedTags>full,alone,release</it.excludedTags>
       </properties>
     </profile>
     <!-- The build of scripts/run, with -Pfast: it neither compiles tests nor downloads their libraries. -->
