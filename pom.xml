@@ -112,7 +112,7 @@
     <kafka.version>3.9.2</kafka.version>
     <lz4.version>1.16.0</lz4.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <microraft.version>0.7</microraft.version>
+    <microraft.version>0.9</microraft.version>
     <netty.version>4.2.20.Final</netty.version>
     <openapi-generator.version>7.14.0</openapi-generator.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -287,13 +287,6 @@
         <groupId>io.microraft</groupId>
         <artifactId>microraft</artifactId>
         <version>${microraft.version}</version>
-        <exclusions>
-          <!-- 0.7 ships this build plugin in compile scope; it drags in Maven 2 and JUnit 3. -->
-          <exclusion>
-            <groupId>net.ju-n.maven.plugins</groupId>
-            <artifactId>checksum-maven-plugin</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

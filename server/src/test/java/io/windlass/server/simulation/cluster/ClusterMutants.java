@@ -50,7 +50,7 @@ final class ClusterMutants {
                     "a member claims the entry that a refused append stands behind",
                     RAFT + "Appends.java",
                     ".setExpectedNextIndex(applied + 1)",
-                    ".setExpectedNextIndex(request.getPreviousLogIndex() + 1)"),
+                    ".setExpectedNextIndex(refusal.getExpectedNextIndex())"),
             planted(
                     "a read does not wait until everything is applied",
                     RAFT + "Confirmations.java",
@@ -67,9 +67,9 @@ final class ClusterMutants {
                     "supply.sendInsteadOf(snapshot, receiver);",
                     ""),
             planted(
-                    "nobody notices that a leader has fallen silent",
-                    RAFT + "RaftMember.java",
-                    "        silentLeader.watch();\n",
+                    "entries that were lost are never sent again",
+                    RAFT + "Inflights.java",
+                    "window.previous = NONE;",
                     ""),
             planted(
                             "a restart applies what has not committed",
@@ -97,8 +97,8 @@ final class ClusterMutants {
             planted(
                     "entries are forgotten up to the newer snapshot position",
                     RAFT + "FrameStore.java",
-                    "tail.forgetUntil(saved.older().index());",
-                    "tail.forgetUntil(saved.newer().index());"),
+                    "tail.forgetUntil(saved.older().index())",
+                    "tail.forgetUntil(saved.newer().index())"),
             planted(
                     "a deposed leader refuses what may still commit",
                     PARTITION,

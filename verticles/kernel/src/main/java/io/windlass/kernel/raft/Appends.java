@@ -10,7 +10,6 @@ import io.windlass.kernel.raft.messages.AppendHead;
 import io.windlass.kernel.raft.messages.Tail;
 import io.windlass.kernel.raft.replica.ReplicaRecord;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -20,9 +19,7 @@ import java.util.function.Supplier;
  * <p>Applied entries are identical everywhere, so they are stripped from a request; MicroRaft may
  * have discarded them. A rejection reports this member's applied index, so that the leader need not
  * back up entry by entry. This includes requests of an earlier term, whose sender may lead again
- * when the rejection arrives. Rejecting entries that directly follow the applied one is always
- * wrong. MicroRaft 0.7 does so forever if its log starts there with a conflicting entry, and must
- * then be restarted from an older position.
+ * when the rejection arrives.
  *
  * <p>Used on the Raft loop.
  */
@@ -32,57 +29,46 @@ final class Appends {
     private final Tail tail;
     private final FrameMachine machine;
     private final Supplier<ReplicaRecord> saved;
-    private final Runnable onWrongRefusal;
-    private Optional<AppendEntriesRequest> current = Optional.empty();
 
     /**
      * @param saved the snapshot positions; the tail starts after the older one
-     * @param onWrongRefusal restarts MicroRaft
      */
-    Appends(Tail tail, FrameMachine machine, Supplier<ReplicaRecord> saved, Runnable onWrongRefusal) {
+    Appends(Tail tail, FrameMachine machine, Supplier<ReplicaRecord> saved) {
         this.tail = tail;
         this.machine = machine;
         this.saved = saved;
-        this.onWrongRefusal = onWrongRefusal;
     }
 
-    /** Returns {@code request} without applied entries, and remembers it as the current request. */
-    AppendEntriesRequest next(AppendEntriesRequest request) {
-        AppendEntriesRequest next = withoutApplied(request);
-        current = Optional.of(next);
-        return next;
-    }
-
-    /** Reduces {@code request} to a heartbeat, without entries or commit index. */
+    /** Reduces a request that has to wait to a heartbeat, whose response says nothing of the waiting entries. */
     AppendEntriesRequest heartbeat(AppendEntriesRequest request) {
-        return next(emptied(request));
+        return withoutApplied(numbered(emptied(request), 0));
     }
 
-    /** The same for a request that this member sends. */
+    /** Returns {@code request} with another flow control sequence number. */
+    static AppendEntriesRequest numbered(AppendEntriesRequest request, long flow) {
+        return with(request, AppendHead.of(request).numbered(flow), request.getLogEntries());
+    }
+
+    /** Returns {@code request} without entries or commit index. */
     static AppendEntriesRequest emptied(AppendEntriesRequest request) {
         return with(request, AppendHead.of(request).withoutCommits(), List.of());
     }
 
-    /** The refusal to send when the library refuses the request; empty if that would be wrong. */
-    Optional<RaftMessage> refusal(AppendEntriesFailureResponse refusal) {
-        AppendEntriesRequest request = current.orElseThrow();
-        boolean isStale = refusal.getTerm() > request.getTerm();
+    /** The refusal to send when the library refuses a request. */
+    RaftMessage refusal(AppendEntriesFailureResponse refusal) {
         long applied = machine.appliedIndex();
-        if (!isStale && applied > 0 && request.getPreviousLogIndex() == applied) {
-            onWrongRefusal.run();
-            return Optional.empty();
-        }
-        return Optional.of(MODELS.createAppendEntriesFailureResponseBuilder()
+        return MODELS.createAppendEntriesFailureResponseBuilder()
                 .setGroupId(refusal.getGroupId())
                 .setSender(refusal.getSender())
                 .setTerm(refusal.getTerm())
                 .setExpectedNextIndex(applied + 1)
                 .setQuerySequenceNumber(refusal.getQuerySequenceNumber())
                 .setFlowControlSequenceNumber(refusal.getFlowControlSequenceNumber())
-                .build());
+                .build();
     }
 
-    private AppendEntriesRequest withoutApplied(AppendEntriesRequest request) {
+    /** Returns {@code request} without applied entries. */
+    AppendEntriesRequest withoutApplied(AppendEntriesRequest request) {
         long applied = machine.appliedIndex();
         if (request.getPreviousLogIndex() >= applied) {
             return request;

@@ -114,7 +114,7 @@ final class FrameStore implements RaftStore {
         GroupMembers members = GroupMembers.of(chunk.getGroupMembersView());
         save(saved.withSnapshot(new LogPosition(chunk.getIndex(), chunk.getTerm(), sequence, members)));
         log.forgetUntil(saved.older().index());
-        tail.forgetUntil(saved.older().index());
+        guarded(() -> tail.forgetUntil(saved.older().index()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.kernel.raft;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.model.message.VoteRequest;
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
  * called only when everything has committed and the target has caught up.
  *
  * <p>Pre-votes are dropped during that election. Between its vote and the new leader's first
- * message a member knows no leader, and MicroRaft 0.7 would start its own election at the next
+ * message a member knows no leader, and MicroRaft would start its own election at the next
  * timer tick. The higher term would undo the transfer, repeatedly for up to a second.
  *
  * <p>Used on the Raft loop.
@@ -69,14 +70,14 @@ final class HandOver {
                 problem -> {});
     }
 
-    /** Whether to deliver {@code message}. Pre-vote requests are dropped during a transfer. */
+    /** Whether to deliver {@code message}. Pre-votes are dropped during a transfer. */
     boolean admits(RaftMessage message) {
         boolean isForced = message instanceof VoteRequest vote && !vote.isSticky();
         if (isForced || message instanceof TriggerLeaderElectionRequest) {
             elections++;
             tasks.after(ELECTION_NANOS, () -> elections--);
         }
-        return elections == 0 || !(message instanceof PreVoteRequest);
+        return elections == 0 || !(message instanceof PreVoteRequest || message instanceof PreVoteResponse);
     }
 
     private void look(RaftNode node, Predicate<String> to, int steps) {

@@ -8,7 +8,7 @@ import io.microraft.model.message.RaftMessage;
 /**
  * Makes a candidate adopt the higher term of a member that rejects its pre-vote.
  *
- * <p>MicroRaft 0.7 keeps asking with the same term, so no leader is ever elected if that member's
+ * <p>MicroRaft keeps asking with the same term, so no leader is ever elected if that member's
  * vote is needed. It does adopt the term of a vote request, even one it denies, so the rejection is
  * turned into such a request.
  *

@@ -74,11 +74,6 @@ record Library(
         return new Clocks(self, settings::others, world.clock(), link(), tasks, disk, onPeriod);
     }
 
-    SilentLeader silentLeader(Leadership leadership, Runnable onSilence) {
-        long patience = TimeUnit.MILLISECONDS.toNanos(link.timeoutMillis());
-        return new SilentLeader(world.clock(), tasks, leadership, patience, onSilence);
-    }
-
     RaftNode node(
             ReplicaRecord record,
             List<LogEntry> entries,
@@ -108,7 +103,7 @@ record Library(
     }
 
     /**
-     * Makes MicroRaft keep one entry before a snapshot. Version 0.7 keeps a tenth of its snapshot
+     * Makes MicroRaft keep one entry before a snapshot. It keeps a tenth of its snapshot
      * interval and has no setting for that. Our snapshots are triggered by bytes and may be closer:
      * the library would then move the start of its log back over removed entries, and send entries
      * that {@code Tail} has dropped.

@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 /**
  * Makes the leader of an even number of voters wait for more than half of them.
  *
- * <p>MicroRaft 0.7 commits with two of four voters, since an election needs three (flexible
+ * <p>MicroRaft commits with two of four voters, since an election needs three (flexible
  * quorums). That is unsafe next to a change of members: the two who commit among four, and the two
  * who elect among the three that remain, may be different ones. Every move passes through such a
  * change. So the library learns of a follower's progress only as far as half of the voters, the

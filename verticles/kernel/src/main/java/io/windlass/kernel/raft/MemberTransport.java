@@ -12,7 +12,6 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.messages.MessageWriter;
 import io.windlass.kernel.raft.replica.Member;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -28,12 +27,10 @@ final class MemberTransport implements Transport {
     private final Appends appends;
     private final EmptyAppends emptyAppends;
     private final Clocks clocks;
-    private final SilentLeader silentLeader;
     private final Consumer<Throwable> onError;
 
     /**
      * @param clocks suppresses this member's candidacy while its clock is wrong
-     * @param silentLeader notified when MicroRaft starts a pre-vote
      * @param onError called when an entry cannot be read back
      */
     MemberTransport(
@@ -43,7 +40,6 @@ final class MemberTransport implements Transport {
             Appends appends,
             EmptyAppends emptyAppends,
             Clocks clocks,
-            SilentLeader silentLeader,
             Consumer<Throwable> onError) {
         this.link = link;
         this.writer = writer;
@@ -51,15 +47,11 @@ final class MemberTransport implements Transport {
         this.appends = appends;
         this.emptyAppends = emptyAppends;
         this.clocks = clocks;
-        this.silentLeader = silentLeader;
         this.onError = onError;
     }
 
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
-        if (message instanceof PreVoteRequest search) {
-            silentLeader.searched(search.getTerm() - 1);
-        }
         if (isCandidacy(message) && clocks.leavesItToOthers()) {
             return;
         }
@@ -71,24 +63,26 @@ final class MemberTransport implements Transport {
         try {
             if (message instanceof InstallSnapshotRequest snapshot) {
                 supply.sendInsteadOf(snapshot, receiver);
+                supply.inflights().sent(receiver, snapshot.getTerm(), snapshot.getFlowControlSequenceNumber());
                 return;
             }
-            Optional<RaftMessage> told = message instanceof AppendEntriesFailureResponse refusal
+            RaftMessage told = message instanceof AppendEntriesFailureResponse refusal
                     ? appends.refusal(refusal)
-                    : Optional.of(paced(receiver, message));
-            if (told.isPresent()) {
-                link.send(Member.node(receiver), writer.write(told.get(), receiver));
+                    : paced(receiver, message);
+            link.send(Member.node(receiver), writer.write(told, receiver));
+            if (message instanceof AppendEntriesRequest append) {
+                supply.inflights().sent(receiver, append.getTerm(), append.getFlowControlSequenceNumber());
             }
         } catch (IOException e) {
             onError.accept(e);
         }
     }
 
-    /** An append that repeats its entries too early becomes a heartbeat. */
+    /** An append whose entries are still in flight becomes a heartbeat. */
     private RaftMessage paced(String receiver, RaftMessage message) {
         if (message instanceof AppendEntriesRequest append
                 && !append.getLogEntries().isEmpty()
-                && !supply.trySend(receiver, append.getTerm(), append.getPreviousLogIndex())) {
+                && !supply.inflights().trySend(receiver, append.getTerm(), append.getPreviousLogIndex())) {
             return Appends.emptied(append);
         }
         return message;

@@ -69,7 +69,7 @@ public final class RaftConsensus implements Consensus {
     public RaftConsensus(PartitionPorts world, RaftSettings settings, RaftRounds rounds) {
         this.world = world;
         this.settings = settings;
-        this.tasks = new RaftTasks(world.raftLoop(), this::afterTasks);
+        this.tasks = new RaftTasks(world.raftLoop(), this::afterTasks, this::fail);
         this.library = new Library(world, settings, tasks, rounds);
     }
 

@@ -22,17 +22,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The MicroRaft node of a founded group, with its collaborators. It can be restarted in place, from
- * the older snapshot position; the partition does not notice.
+ * The MicroRaft node of a founded group, with its collaborators.
  *
  * <p>Used on the Raft loop.
  */
 final class RaftMember {
-    private static final long HOLD_NANOS = 2_000_000L;
-
-    /** Limits holding an append to a fifth of the leader timeout. */
-    private static final int HOLDS_MAX = 50;
-
     /** The lag, in entries, beyond which a member reports itself sick: a leader of 0.4.0 does not rate it. */
     private static final int LAG_MAX = 1_000;
 
@@ -49,7 +43,6 @@ final class RaftMember {
     private final Proposer proposer;
     private final Clocks clocks;
     private final Digests digests;
-    private final SilentLeader silentLeader;
     private final LaterTerm laterTerm;
     private final Laggards laggards;
     private final EmptyAppends emptyAppends;
@@ -59,10 +52,9 @@ final class RaftMember {
     private MessageWriter writer;
     private Supply supply;
     private Majority majority;
-    private Appends appends;
+    private HeldAppend held;
     private RaftNode node;
     private long leaderCommitIndex;
-    private Optional<AppendEntriesRequest> held = Optional.empty();
 
     RaftMember(
             Library library,
@@ -99,7 +91,6 @@ final class RaftMember {
 
         this.emptyAppends = new EmptyAppends(library.tasks());
         this.laterTerm = new LaterTerm(library.group());
-        this.silentLeader = library.silentLeader(leadership, this::startAgain);
     }
 
     /** Starts the node. The partition has received all entries up to {@code deliveredIndex}. */
@@ -107,22 +98,22 @@ final class RaftMember {
         ReplicaRecord record = store.saved();
         FrameGate gate = new FrameGate(record.older().sequence() + 1);
         machine = new FrameMachine(tail, gate, deliveredIndex, notices, leadership, onError);
-        appends = new Appends(tail, machine, store::saved, () -> library.tasks().execute(this::startAgain));
+        Appends appends = new Appends(tail, machine, store::saved);
+        held = new HeldAppend(library.tasks(), notices, appends, append -> node.handle(append));
         writer = new MessageWriter(tail);
         supply = new Supply(record.member(), feed, tail, writer, library, this::appliedIndex, this::isVoter);
         majority = new Majority();
-        MemberTransport transport = new MemberTransport(
-                library.link(), writer, supply, appends, emptyAppends, clocks, silentLeader, onError);
+        MemberTransport transport =
+                new MemberTransport(library.link(), writer, supply, appends, emptyAppends, clocks, onError);
         node = library.node(
                 record, tail.entries(record.founders().index()), machine, store, transport, leadership::heard);
         RaftTasks.watch(node.start(), onError);
         membership.ask(node);
     }
 
-    /** Starts the clock comparison and the leader watchdog. Call it only once. */
+    /** Starts the clock comparison. Call it only once. */
     void watch() {
         clocks.begin();
-        silentLeader.watch();
     }
 
     /** The newest index that was applied, 0 before the start. */
@@ -270,10 +261,9 @@ final class RaftMember {
 
     private void handle(RaftMessage message) throws IOException {
         if (message instanceof AppendEntriesRequest append) {
-            silentLeader.heard(append.getTerm());
             leaderCommitIndex = append.getCommitIndex();
             if (!departure.isRemovedBy(append)) {
-                take(append);
+                held.take(append);
             }
         } else if (message instanceof AppendEntriesFailureResponse refusal && refusal.getTerm() <= leadership.term()) {
             refused(refusal);
@@ -284,47 +274,11 @@ final class RaftMember {
         }
     }
 
-    /**
-     * Handles an append, holding back the newest one while the partition's backlog is full. The
-     * leader sends one at a time and resends unanswered ones.
-     */
-    private void take(AppendEntriesRequest append) {
-        if (!notices.isFull()) {
-            node.handle(appends.next(append));
-            return;
-        }
-        boolean oneWaits = held.isPresent();
-        held = Optional.of(append);
-        if (!oneWaits) {
-            hold(HOLDS_MAX);
-        }
-    }
-
-    private void hold(int times) {
-        library.tasks().after(HOLD_NANOS, () -> release(times - 1));
-    }
-
-    /**
-     * Retries the held append. After too long it is answered as a heartbeat, and the leader resends
-     * it.
-     */
-    private void release(int timesLeft) {
-        if (notices.isFull() && timesLeft > 0) {
-            hold(timesLeft);
-            return;
-        }
-        AppendEntriesRequest append = held.orElseThrow();
-        held = Optional.empty();
-        node.handle(notices.isFull() ? appends.heartbeat(append) : appends.next(append));
-    }
-
-    /**
-     * Ignores responses from earlier terms, whose entries may have been replaced. MicroRaft 0.7
-     * would count them for the current entries.
-     */
+    /** Ignores responses from earlier terms, whose entries may have been replaced. */
     private void succeeded(AppendEntriesSuccessResponse response) {
         if (response.getTerm() >= leadership.term()) {
             laggards.heard(response.getSender(), response.getLastLogIndex());
+            supply.inflights().answered(response, response.getFlowControlSequenceNumber());
             matched(response);
         }
     }
@@ -343,16 +297,12 @@ final class RaftMember {
             return;
         }
         laggards.heard(refusal.getSender(), refusal.getExpectedNextIndex() - 1);
+        supply.inflights().answered(refusal, refusal.getFlowControlSequenceNumber());
         supply.remind(refusal);
         if (refusal.getExpectedNextIndex() > 1) {
             matched(supply.translated(refusal));
         } else {
             supply.sendFirst(refusal);
         }
-    }
-
-    private void startAgain() {
-        RaftTasks.watch(node.terminate(), onError);
-        library.tasks().execute(() -> start(machine.appliedIndex()));
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.raft;
 
+import io.microraft.exception.RaftNodeFatalException;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.task.HeartbeatTask;
 import io.windlass.kernel.ports.Loop;
@@ -17,13 +18,15 @@ import java.util.function.Consumer;
 final class RaftTasks implements RaftNodeExecutor {
     private final Loop loop;
     private final Runnable afterTasks;
+    private final Consumer<Throwable> onError;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private final ArrayDeque<Runnable> backlog = new ArrayDeque<>();
     private final List<Runnable> ticking = new ArrayList<>();
     private boolean isPaused;
     private boolean stopped;
 
-    RaftTasks(Loop loop, Runnable afterTasks) {
+    RaftTasks(Loop loop, Runnable afterTasks, Consumer<Throwable> onError) {
+        this.onError = onError;
         this.loop = loop;
         this.afterTasks = afterTasks;
     }
@@ -104,9 +107,14 @@ final class RaftTasks implements RaftNodeExecutor {
             backlog.add(action);
             return;
         }
-        action.run();
-        while (!isPaused && !waiting.isEmpty()) {
-            waiting.remove().run();
+        try {
+            action.run();
+            while (!isPaused && !waiting.isEmpty()) {
+                waiting.remove().run();
+            }
+        } catch (RaftNodeFatalException fatal) {
+            // The library has stopped its node, because the store has failed.
+            onError.accept(fatal);
         }
         if (!stopped && !isPaused) {
             afterTasks.run();

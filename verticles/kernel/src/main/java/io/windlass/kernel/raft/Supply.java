@@ -46,7 +46,7 @@ final class Supply {
     private final Tail tail;
     private final MessageWriter writer;
     private final Map<String, Long> matched = new HashMap<>();
-    private final Resends resends = new Resends();
+    private final Inflights inflights = new Inflights();
     private final Library library;
     private final LongSupplier applied;
     private final Predicate<String> isVoter;
@@ -154,14 +154,12 @@ final class Supply {
                 writer.old(envelope(receiver), snapshot.getTerm(), head, new byte[0], tail.stamp(head.previous())));
     }
 
-    /** Whether the entries after {@code previous} may go out now. Commits wait for voters, so only learners pause. */
-    boolean trySend(String receiver, int inTerm, long previous) {
-        return isVoter.test(receiver)
-                || resends.trySend(
-                        receiver, inTerm, previous, library.world().clock().monotonicNanos());
+    /** The entries that are on their way to each member. */
+    Inflights inflights() {
+        return inflights;
     }
 
-    /** Sends the entries for {@code head}; false if a learner has to pause, or they are gone. */
+    /** Sends the entries for {@code head}; false if a learner has to pause, or they are in flight or gone. */
     private boolean sendBehind(String receiver, int inTerm, AppendHead head) throws IOException {
         long now = library.world().clock().monotonicNanos();
         boolean isThrottled = !isVoter.test(receiver);
@@ -169,7 +167,7 @@ final class Supply {
             return false;
         }
         long previous = head.previous();
-        if (previous > expired && !trySend(receiver, inTerm, previous)) {
+        if (previous > expired && !inflights.trySend(receiver, inTerm, previous)) {
             return false;
         }
         Optional<Frames> frames;

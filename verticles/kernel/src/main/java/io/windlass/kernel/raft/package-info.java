@@ -1,18 +1,19 @@
 /**
- * Consensus by MicroRaft 0.7 behind the port {@link io.windlass.kernel.ports.Consensus}; no other
+ * Consensus by MicroRaft 0.9 behind the port {@link io.windlass.kernel.ports.Consensus}; no other
  * package but those below it names the library.
  *
  * <pre>
  *   RaftConsensus   recovers the log, founds the group (Founding), keeps space (LogSpace)
- *     RaftMember    the library's node and what it is lent; can be started again in place
+ *     RaftMember    the library's node and what it is lent
  *       FrameStore, Tail     its entries: frames of the log, the newest ones at hand
  *       FrameMachine         tells the partition what commits; Leadership: who decides
  *       MemberTransport      its messages over the link; Appends, Supply: see below
  *       EmptyAppends         lets the commit index ride on the next append
+ *       Inflights, HeldAppend   entries travel once, also to a slow member
  *       Confirmations, HandOver
  *       Membership, Departure, Majority   members come and go, as a ReplicaPlacement wants
  *       Clocks, Digests      what members compare
- *       ElectionTimes, LaterTerm, SilentLeader   elections that the library alone would not end
+ *       ElectionTimes, LaterTerm   elections that the library alone would not end
  *     FileExchange  committed data from other members' files: Fetcher asks, Donor answers
  *       StateTransfer, IncomingState   a state snapshot and its log replace the member's own
  *       LogRepair                      sound frames replace damaged ones
@@ -31,12 +32,9 @@
  * with the oldest segments, the member copies the leader's state snapshot and log, and starts again
  * from them with its own id, term and vote.
  *
- * <p>MicroRaft 0.7 can reject every append forever: when its log begins right after a snapshot and
- * holds an entry there that conflicts with the leader's (found by simulation, fixed upstream after
- * it). A replica therefore keeps two positions and every entry after the older one, starts the
- * library from the older, and starts it again in place when it refuses entries that follow an
- * applied one. Applied entries are stripped from requests, because the library only asserts that it
- * still has them.
+ * <p>A replica keeps two positions and every entry after the older one, and starts the library from the
+ * older. Applied entries are stripped from requests, because the library ignores a request that begins
+ * before its commit index.
  *
  * <p>The library configures heartbeats in whole seconds and only logs exceptions of its tasks;
  * therefore its clock and timers are scaled (its second is 100 ms), and the store latches its first

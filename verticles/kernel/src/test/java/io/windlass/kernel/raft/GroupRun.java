@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Some members of one group on virtual time, with a network between them that can be cut. */
 final class GroupRun {
@@ -31,7 +32,7 @@ final class GroupRun {
     private long latencyNanos = 100_000;
     private double jitter;
     private final Map<String, Long> delays = new TreeMap<>();
-    private final Map<String, Long> sentBytes = new TreeMap<>();
+    private final Map<String, Consumer<byte[]>> taps = new TreeMap<>();
     private int timeoutMillis = ReplicaLink.TIMEOUT_MILLIS;
     private Optional<ReplicaPlacement.Wanted> wanted = Optional.empty();
 
@@ -116,9 +117,9 @@ final class GroupRun {
         latencyNanos = millis * VirtualTime.MILLI;
     }
 
-    /** The bytes that all others have sent to a node. */
-    long bytesSentTo(String name) {
-        return sentBytes.getOrDefault(name, 0L);
+    /** Shows {@code tap} each further message to a node. */
+    void tap(String name, Consumer<byte[]> tap) {
+        taps.put(name, tap);
     }
 
     /** Adds to the latency of the messages to one node. */
@@ -237,7 +238,7 @@ final class GroupRun {
         @Override
         public void send(String node, List<byte[]> message) {
             byte[] bytes = joined(message);
-            sentBytes.merge(node, (long) bytes.length, Long::sum);
+            taps.getOrDefault(node, any -> {}).accept(bytes);
             MemberRun target = members.get(node);
             time.after(
                     delays.getOrDefault(node, 0L) + (long) (latencyNanos * (1 - jitter * random.nextDouble())), () -> {

@@ -84,7 +84,6 @@ class ReplicaGroupTest {
         }
     }
 
-    /** MicroRaft 0.7 would wait for the dead leader, see {@link SilentLeader}. */
     @Test
     void followersThatWereStartedAgainNoticeTheEndOfTheirLeader() {
         group.startAll();
@@ -267,9 +266,8 @@ class ReplicaGroupTest {
         group.converge();
     }
 
-    /** It starts its library again when the leader ends, see {@link SilentLeader}. */
     @Test
-    void aMemberStartsAgainBehindNothingButChangesOfMembers() {
+    void aLeaderIsElectedBehindNothingButChangesOfMembers() {
         GroupRun small = new GroupRun(3, "n1", "n2", "n3");
         small.startAll();
         small.commit();

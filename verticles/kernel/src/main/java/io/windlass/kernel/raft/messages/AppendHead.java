@@ -50,6 +50,11 @@ public record AppendHead(long previous, int previousTerm, long commitIndex, long
         return new AppendHead(previous, previousTerm, Math.max(commitIndex, index), query, flow);
     }
 
+    /** Returns a copy with another flow control sequence number; the leader awaits no response to 0. */
+    public AppendHead numbered(long number) {
+        return new AppendHead(previous, previousTerm, commitIndex, query, number);
+    }
+
     /** Returns a copy with another previous entry. */
     public AppendHead behind(long index, int term) {
         return new AppendHead(index, term, commitIndex, query, flow);
