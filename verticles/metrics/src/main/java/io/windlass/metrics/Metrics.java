@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.dns.Resolver;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.node.outbound.EgressSettings;
@@ -130,7 +131,7 @@ public final class Metrics {
         this.scrapes = new Scrapes(
                 around,
                 new ScrapeClient(vertx, context, goals.egress(), isLegacy),
-                new DnsDiscovery(vertx, goals.egress().policy()),
+                new DnsDiscovery(vertx, goals.egress().policy(), Resolver.SYSTEM),
                 budgets.targetsMax());
         this.duty = new ScrapeDuty(vertx, scrapes, log, forwarder, forwarding, outside);
     }

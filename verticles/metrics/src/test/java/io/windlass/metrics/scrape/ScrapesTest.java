@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.dns.DnsClientOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.base.client.Await;
+import io.windlass.edge.dns.Resolver;
 import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.metrics.ingest.MetricMetadata;
@@ -17,6 +18,8 @@ import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Selectors;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,8 +71,9 @@ class ScrapesTest {
         exporter = "127.0.0.1:" + server.listen(0, "127.0.0.1").await().actualPort();
         Context context = vertx.getOrCreateContext();
         AddressPolicy policy = new AddressPolicy(List.of(), false);
-        DnsClientOptions names = new DnsClientOptions().setHost("127.0.0.1").setPort(NameServer.start(vertx));
-        Path search = Files.writeString(directory.resolve("resolv.conf"), "search lan test\n");
+        var names = new SingletonDnsServerAddressStreamProvider(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), NameServer.start(vertx)));
+        Path search = Files.writeString(directory.resolve("resolv.conf"), "nameserver 127.0.0.1\nsearch lan test\n");
         scrapes = new Scrapes(
                 new Scraper.Surroundings(
                         vertx,
@@ -79,7 +83,8 @@ class ScrapesTest {
                         new MetricMetadata(stores.room().memory()),
                         () -> System.currentTimeMillis() + aheadMillis),
                 new ScrapeClient(vertx, context, EgressSettings.of(policy), false),
-                new DnsDiscovery(vertx, policy, names, search),
+                new DnsDiscovery(
+                        vertx, policy, new Resolver(names, directory.resolve("hosts"), search, System::nanoTime)),
                 10_000);
     }
 

@@ -2,7 +2,6 @@ package io.windlass.edge.node.outbound;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -13,6 +12,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
+import io.windlass.edge.dns.Resolver;
 import io.windlass.kernel.effect.HttpOptions.Tls;
 import io.windlass.kernel.endpoint.Principal;
 import java.net.InetAddress;
@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -28,12 +29,11 @@ import java.util.function.Supplier;
  * thread.
  */
 public final class Egress {
-    /** Look-ups block, so slow name servers get threads that nothing else needs. */
-    private static final int RESOLVERS = 16;
+    private static final long PROXIED_LOOKUP_SECONDS = 3;
 
     private final EgressSettings settings;
     private final HttpClient client;
-    private final WorkerExecutor resolvers;
+    private final Vertx vertx;
     private final Supplier<Future<Void>> clearance;
 
     /** Creates a client with a connection pool of its own. */
@@ -51,7 +51,7 @@ public final class Egress {
         this.settings = settings;
         settings.trust().ifPresent(options::setTrustOptions);
         this.client = vertx.createHttpClient(options, pool);
-        this.resolvers = vertx.createSharedWorkerExecutor("name-lookups", RESOLVERS);
+        this.vertx = vertx;
     }
 
     /**
@@ -94,6 +94,7 @@ public final class Egress {
         if (proxy.isPresent() && tenant == Principal.OWNER) {
             // The proxy may be the only host that can resolve the name.
             return addresses(url.host())
+                    .timeout(PROXIED_LOOKUP_SECONDS, TimeUnit.SECONDS)
                     .otherwise(List.of())
                     .compose(all -> all.isEmpty() ? Future.succeededFuture(all) : allowed(tenant, url.host(), all))
                     .compose(any -> client.request(options));
@@ -120,7 +121,7 @@ public final class Egress {
 
     private Future<List<InetAddress>> addresses(String host) {
         if (!Network.NUMERIC.matcher(host).matches()) {
-            return resolvers.executeBlocking(() -> List.of(InetAddress.getAllByName(host)), false);
+            return Resolver.SYSTEM.addresses(vertx, host);
         }
         return Network.read(host)
                 .map(one -> Future.succeededFuture(List.of(one.start())))
