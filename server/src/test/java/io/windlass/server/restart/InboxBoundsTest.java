@@ -40,12 +40,32 @@ class InboxBoundsTest {
     void aBatchIsAdmittedOrRefusedWhole() {
         int count = machine.limits().inboxCommands() + EXCESS;
         for (String batch : List.of("a", "b")) {
-            machine.partition().submitWhole(() -> IntStream.range(0, count).forEach(i -> open(batch + i, Map.of())));
+            openAll(batch, count);
         }
         machine.time().until(() -> replies.size() == 2 * count);
 
         assertTrue(replies.subList(0, count).stream().allMatch(InboxBoundsTest::isOverload));
         assertTrue(replies.subList(count, 2 * count).stream().allMatch(Reply::isAccepted));
+    }
+
+    @Test
+    void singleCommandsHaveABoundedReserveBesideABatchThatFillsTheInbox() {
+        int count = machine.limits().inboxCommands();
+        int reserve = (int) (machine.limits().inboxBytes() / 8 / 8_192);
+        openAll("a", count);
+
+        for (int i = 0; i < reserve + EXCESS; i++) {
+            open("single" + i, Map.of("note", "x"));
+        }
+        machine.time().until(() -> replies.size() == count + reserve + EXCESS);
+
+        assertTrue(replies.subList(0, EXCESS).stream().allMatch(InboxBoundsTest::isOverload));
+        assertTrue(replies.subList(EXCESS, replies.size()).stream().allMatch(Reply::isAccepted));
+    }
+
+    private void openAll(String prefix, int count) {
+        machine.partition()
+                .submitWhole(count * 512, () -> IntStream.range(0, count).forEach(i -> open(prefix + i, Map.of())));
     }
 
     /** The loop does not run between the calls, so all commands stay in the inbox. */

@@ -201,7 +201,8 @@ class PackedCrossingTest {
             if (staysPacked) {
                 machine.partition().submit(feature, packed, all, () -> isDone = true);
             } else {
-                machine.partition().submitWhole(() -> IntStream.of(all).forEach(this::submitAlone));
+                machine.partition()
+                        .submitWhole(all.length * 512, () -> IntStream.of(all).forEach(this::submitAlone));
             }
             machine.runUntil(() -> isDone);
         }

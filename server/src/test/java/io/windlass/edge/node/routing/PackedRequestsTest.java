@@ -118,6 +118,27 @@ class PackedRequestsTest {
         }
     }
 
+    @Test
+    void singleTransfersTakeTheRoomInWhichBatchesWouldWait() throws Exception {
+        try (JoinedCluster cluster = start(1, TimeUnit.HOURS.toNanos(1))) {
+            int count = JoinedNode.COMMANDS_MAX - 100;
+            String batch = IntStream.range(0, count)
+                    .mapToObj(i -> Bodies.transfer(ANN, BOB, "0.01", "batched-" + i))
+                    .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
+            cluster.group(1).stick();
+            var unused = cluster.node("a").client().startPost(TRANSFERS + "/batch", batch);
+            Await.until(() -> cluster.group(1).stuck() > 0);
+
+            inOneTurn(
+                    cluster.node("a"),
+                    IntStream.range(count, JoinedNode.COMMANDS_MAX)
+                            .mapToObj(i -> Bodies.transfer(ANN, BOB, "0.01", "single-" + i))
+                            .toList());
+
+            Await.until(() -> cluster.node("a").service.isFull(JoinedNode.FEATURES.get(0), true));
+        }
+    }
+
     private static Map<String, Reply> inOneTurn(JoinedNode node, List<String> bodies) {
         SingleRequests<?> singles = singles(JoinedNode.FEATURES.get(0), node);
         Map<String, Reply> replies = new ConcurrentHashMap<>();
@@ -180,9 +201,14 @@ class PackedRequestsTest {
     }
 
     private JoinedCluster start(long waitNanos) throws Exception {
-        JoinedCluster cluster = new JoinedCluster(Files.createTempDirectory(directory, ""), 2, waitNanos);
-        cluster.node("a").raiseFormat(1);
-        cluster.node("a").raiseFormat(2);
+        return start(2, waitNanos);
+    }
+
+    private JoinedCluster start(int partitions, long waitNanos) throws Exception {
+        JoinedCluster cluster = new JoinedCluster(Files.createTempDirectory(directory, ""), partitions, waitNanos);
+        for (int partition = 1; partition <= partitions; partition++) {
+            cluster.node("a").raiseFormat(partition);
+        }
         List.of("a", "b").forEach(node -> cluster.node(node).service.format().reached(FormatFeature.NEWEST));
         Client http = cluster.node("a").client();
         for (String id : List.of(ANN, BOB, FAR)) {

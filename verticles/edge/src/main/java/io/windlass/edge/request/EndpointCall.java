@@ -54,7 +54,7 @@ public record EndpointCall<S>(
     public Optional<Problem> refusal() {
         boolean submits = endpoint.verb() instanceof Verb.Submit<S>
                 || (endpoint.verb() instanceof Verb.Run<S> && endpoint.access() == Endpoint.Scope.WRITE);
-        return submits && service.isFull(feature) ? Optional.of(Problem.OVERLOADED) : Optional.empty();
+        return submits && service.isFull(feature, false) ? Optional.of(Problem.OVERLOADED) : Optional.empty();
     }
 
     /**

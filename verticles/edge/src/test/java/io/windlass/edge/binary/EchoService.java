@@ -102,7 +102,7 @@ final class EchoService implements Service {
     }
 
     @Override
-    public boolean isFull(Feature<?> feature) {
+    public boolean isFull(Feature<?> feature, boolean isBatch) {
         return false;
     }
 

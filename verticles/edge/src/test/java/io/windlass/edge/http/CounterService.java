@@ -75,7 +75,7 @@ final class CounterService implements Service {
     }
 
     @Override
-    public synchronized boolean isFull(Feature<?> feature) {
+    public synchronized boolean isFull(Feature<?> feature, boolean isBatch) {
         return isFull;
     }
 

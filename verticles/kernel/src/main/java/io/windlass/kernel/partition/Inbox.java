@@ -6,6 +6,7 @@ import io.windlass.kernel.packed.PostponedItems;
 import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.SmallRequestReserve;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Inbox {
     private final int capacity;
     private final long bytesMax;
     private final MemoryPool pool;
+    private final SmallRequestReserve reserve;
     private final WaitQueue waits;
     private final BooleanSupplier isPaused;
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
@@ -51,6 +53,7 @@ final class Inbox {
         this.capacity = limits.inboxCommands();
         this.bytesMax = limits.inboxBytes();
         this.pool = limits.budget().commands();
+        this.reserve = SmallRequestReserve.ofBytes(bytesMax);
         this.waits = new WaitQueue(limits);
     }
 
@@ -156,7 +159,7 @@ final class Inbox {
             entry.refuse(new Unavailable(Reason.NO_LEADER, ELSEWHERE));
             return;
         }
-        if (isInBatch ? isBatchRefused : isFull()) {
+        if (isInBatch ? isBatchRefused : !reserve.admits(entry.bytes(), isFull())) {
             entry.refuse(
                     new Unavailable(Reason.OVERLOADED, "too many requests waiting: send the same request again later"));
             return;
@@ -166,10 +169,10 @@ final class Inbox {
     }
 
     /** Queues all items that {@code batch} adds, or none. So the bounds may be passed by one batch. */
-    void addWhole(Runnable batch) {
+    void addWhole(int batchBytes, Runnable batch) {
         isInBatch = true;
         postponed = new PostponedItems();
-        isBatchRefused = isFull();
+        isBatchRefused = !reserve.admits(batchBytes, isFull());
         try {
             batch.run();
         } finally {

@@ -125,9 +125,9 @@ public final class Partition implements Consensus.Listener {
         intake.submit(feature, packed, places, onDone, phaseForCommands());
     }
 
-    /** Runs {@code batch}, which submits commands. A full inbox refuses all of them or none. */
-    public void submitWhole(Runnable batch) {
-        inbox.addWhole(batch);
+    /** Runs {@code batch}, which submits commands of about {@code bytes}. A full inbox refuses all of them or none. */
+    public void submitWhole(int bytes, Runnable batch) {
+        inbox.addWhole(bytes, batch);
     }
 
     /** Decides queued commands while more frames may be in flight. */

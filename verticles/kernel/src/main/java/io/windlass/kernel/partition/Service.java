@@ -90,9 +90,9 @@ public interface Service extends Published {
 
     /**
      * Whether every command of {@code feature} would be refused as overloaded now. A hint for
-     * shedding requests before parsing them; may be called on any thread.
+     * shedding requests before parsing them; may be called on any thread. Batches are refused first.
      */
-    boolean isFull(Feature<?> feature);
+    boolean isFull(Feature<?> feature, boolean isBatch);
 
     /** The ends of the logs of a feature's partitions, by ascending number; none before they are served. */
     default List<Tail> tails(Feature<?> feature) {

@@ -44,7 +44,7 @@ record BatchEndpoint<S>(
     }
 
     boolean isFull() {
-        return service.isFull(feature);
+        return service.isFull(feature, true);
     }
 
     /** Reads a body that is one JSON object. */

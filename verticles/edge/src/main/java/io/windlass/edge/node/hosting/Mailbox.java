@@ -2,6 +2,7 @@ package io.windlass.edge.node.hosting;
 
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.ports.Loop;
+import io.windlass.kernel.ports.SmallRequestReserve;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +22,7 @@ public final class Mailbox<T> {
 
     private final Loop loop;
     private final long bytesMax;
+    private final SmallRequestReserve reserve;
     private final ToIntFunction<T> weight;
     private final Consumer<T> receiver;
     private final Runnable afterBatch;
@@ -31,6 +33,7 @@ public final class Mailbox<T> {
     public Mailbox(Loop loop, long bytesMax, ToIntFunction<T> weight, Consumer<T> receiver, Runnable afterBatch) {
         this.loop = loop;
         this.bytesMax = bytesMax;
+        this.reserve = SmallRequestReserve.ofBytes(bytesMax);
         this.weight = weight;
         this.receiver = receiver;
         this.afterBatch = afterBatch;
@@ -40,7 +43,7 @@ public final class Mailbox<T> {
      * Queues a message; false if full. Concurrent senders may exceed the limit by one message each.
      */
     boolean offer(T message) {
-        if (bytes.get() >= bytesMax) {
+        if (!reserve.admits(weight.applyAsInt(message), bytes.get() >= bytesMax)) {
             return false;
         }
         put(message);

@@ -1,5 +1,6 @@
 package io.windlass.edge.node.routing;
 
+import io.windlass.kernel.ports.SmallRequestReserve;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -11,10 +12,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Admission {
     private final AtomicInteger open = new AtomicInteger();
     private final int max;
+    private final SmallRequestReserve reserve;
     private volatile Runnable whenLeft = () -> {};
 
     Admission(int max) {
         this.max = max;
+        this.reserve = SmallRequestReserve.ofCommands(max);
     }
 
     /** Sets the callback that runs when capacity is released; call before admitting any command. */
@@ -26,8 +29,12 @@ final class Admission {
         return open.get() == 0;
     }
 
-    /** Whether the limit is reached. */
+    /** Whether even a single command would be refused. */
     boolean isFull() {
+        return isFullForBatches() && reserve.isEmpty();
+    }
+
+    boolean isFullForBatches() {
         return open.get() >= max;
     }
 
@@ -36,7 +43,7 @@ final class Admission {
      * its own size, once per concurrent thread.
      */
     boolean enter(int commands) {
-        if (isFull()) {
+        if (!reserve.admits(commands, isFullForBatches())) {
             return false;
         }
         open.addAndGet(commands);

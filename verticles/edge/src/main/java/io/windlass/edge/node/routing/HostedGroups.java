@@ -150,9 +150,12 @@ final class HostedGroups {
     }
 
     /** Whether the group of a feature refuses a request for lack of room. The refusal is counted. */
-    boolean isFull(Feature<?> feature) {
+    boolean isFull(Feature<?> feature, boolean isBatch) {
         HostedGroup group = home(feature);
-        boolean isFull = group.isThere() && group.admission().isFull();
+        boolean isFull = group.isThere()
+                && (isBatch
+                        ? group.admission().isFullForBatches()
+                        : group.admission().isFull());
         if (isFull) {
             FullCount.add();
         }

@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /** A list of command objects and their replies. */
 final class ListedCommands<S> implements OpenCommands {
-    /** The estimated size of a batched command; only its ids vary in length. */
-    private static final int BYTES_OF_A_COMMAND = 512;
+    /** The estimated size of a reply. */
+    private static final int REPLY_BYTES = 512;
 
     private final Feature<S> feature;
     private final Codecs codecs;
@@ -44,7 +44,7 @@ final class ListedCommands<S> implements OpenCommands {
 
     /** Encodes the replies for {@link #take} on the forwarding node. */
     byte[] answer() {
-        Sink sink = new Sink(commands.size() * BYTES_OF_A_COMMAND);
+        Sink sink = new Sink(commands.size() * REPLY_BYTES);
         for (Reply reply : replies) {
             codecs.replies().write(reply, sink);
         }
@@ -58,12 +58,16 @@ final class ListedCommands<S> implements OpenCommands {
 
     @Override
     public int bytes() {
-        return open.length == 1 ? commands.get(open[0]).bytes() : open.length * BYTES_OF_A_COMMAND;
+        int bytes = 0;
+        for (int index : open) {
+            bytes += commands.get(index).bytes();
+        }
+        return bytes;
     }
 
     @Override
     public void submit(Partition partition, Runnable onDone) {
-        partition.submitWhole(() -> submitEach(partition, onDone));
+        partition.submitWhole(bytes(), () -> submitEach(partition, onDone));
     }
 
     private void submitEach(Partition partition, Runnable onDone) {

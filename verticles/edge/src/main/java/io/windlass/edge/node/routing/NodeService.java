@@ -202,8 +202,8 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
-    public boolean isFull(Feature<?> feature) {
-        return open && groups.isFull(feature);
+    public boolean isFull(Feature<?> feature, boolean isBatch) {
+        return open && groups.isFull(feature, isBatch);
     }
 
     @Override

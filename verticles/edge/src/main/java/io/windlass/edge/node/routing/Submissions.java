@@ -39,6 +39,11 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
             group.admission().leave(packed.count());
             onDone.run();
         });
+        if (packed.areSingle() && group.admission().enter(packed.count())) {
+            // Single requests do not queue behind batches.
+            start.run();
+            return;
+        }
         Runnable refuse = () -> PackedCall.refuse(packed, NodeReplies.full(), onDone);
         int bytes = packed.count() * packed.commandBytes();
         group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, start, refuse));

@@ -44,6 +44,17 @@ class MailboxTest {
     }
 
     @Test
+    void aBatchThatFillsItLeavesAnEighthToSmallMessages() {
+        Mailbox<String> wide = new Mailbox<>(loop, 80, String::length, received::add, () -> {});
+        String batch = "x".repeat(100_000);
+        assertTrue(wide.offer(batch));
+
+        assertFalse(wide.offer(batch));
+        assertTrue(wide.offer("ten bytes."));
+        assertFalse(wide.offer("x"));
+    }
+
+    @Test
     void whatWasTakenInBeforeComesThroughAFullMailbox() {
         assertTrue(mailbox.offer("all of the ten"));
         mailbox.put("an answer");

@@ -20,6 +20,24 @@ class AdmissionTest {
     }
 
     @Test
+    void batchesThatPassTheBoundLeaveAnEighthOfItToSmallRequests() {
+        Admission shared = new Admission(800);
+        assertTrue(shared.enter(1_000));
+
+        assertFalse(shared.enter(1_000));
+        assertTrue(shared.enter(99));
+        assertTrue(shared.isFullForBatches());
+        assertFalse(shared.isFull());
+        assertTrue(shared.enter(1));
+        assertTrue(shared.isFull());
+        assertFalse(shared.enter(1));
+
+        shared.leave(1_000);
+        assertTrue(shared.enter(1_000));
+        assertTrue(shared.enter(1));
+    }
+
+    @Test
     void aBatchMayBeLargerThanTheBoundAndNothingEntersBesideIt() {
         assertTrue(admission.enter(5));
         assertFalse(admission.enter(1));
