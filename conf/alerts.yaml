@@ -76,7 +76,15 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} is overloaded and rejects requests"
-          description: "Clients send more than the node can serve. Find out which, or raise inbox.commands."
+          description: "Clients send more than the node can serve. Find out which and limit their keys, or add processors."
+
+      - alert: WindlassShedsWork
+        expr: rate(windlass_shed_total[5m]) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} sheds {{ $labels.work }}"
+          description: "The node's log and the section Overload of the manual say what helps."
 
       - alert: WindlassLeaderChangesOften
         expr: changes(windlass_term[15m]) > 5

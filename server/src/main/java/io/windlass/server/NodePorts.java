@@ -16,6 +16,7 @@ import io.windlass.edge.listener.PortVerticle;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.edge.listener.SlowClients;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.edge.overload.Shed;
 import io.windlass.edge.resp.RespSettings;
 import io.windlass.edge.resp.SharedResp;
 import io.windlass.kernel.feature.Feature;
@@ -65,6 +66,7 @@ final class NodePorts {
         this.queue = new QueuePort(config.queue().wire(), this.features, service, servers, nodes);
         InternalErrors.register(registry);
         SlowClients.register(registry);
+        Shed.register(registry);
         replies.register(registry);
     }
 

@@ -53,6 +53,6 @@ record FeatureHandlers(
         int body = Math.max(bodyBytesMax, endpoint.bodyBytes());
         return endpoint.verb() instanceof Verb.Batch<S> batch
                 ? HttpBatchHandler.of(feature, endpoint, batch, service, shared, own)
-                : EndpointHandler.of(feature, endpoint, service, shared, own, body);
+                : EndpointHandler.of(feature, endpoint, service, shared, own, connections, body);
     }
 }

@@ -57,7 +57,8 @@ public final class HttpVerticle extends VerticleBase {
         this.service = service;
         this.status = status;
         this.shared = shared;
-        this.connections = new Connections(shared.connections(), settings.sizes(), settings.times(), shared.callers());
+        this.connections = new Connections(
+                shared.connections(), shared.userStreams(), settings.sizes(), settings.times(), shared.callers());
         this.conversations = new Conversations(
                 service, shared, connections, settings.stream().messageBytes());
     }
@@ -65,8 +66,8 @@ public final class HttpVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         int body = settings.sizes().body();
-        FeatureHandlers ofFeatures =
-                new FeatureHandlers(service, shared, connections, conversations, new HeavyWork(vertx), body);
+        FeatureHandlers ofFeatures = new FeatureHandlers(
+                service, shared, connections, conversations, new HeavyWork(vertx, shared.heavy()), body);
         features.forEach(feature -> ofFeatures.add(feature, handlers));
         RequestRouter router = new RequestRouter(vertx, handlers, shared, service, settings.origins());
         new NodePages(vertx, status, shared, features).addTo(router, connections);

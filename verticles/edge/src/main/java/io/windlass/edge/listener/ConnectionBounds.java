@@ -11,4 +11,9 @@ public record ConnectionBounds(int all, int ofAddress) {
     public ConnectionBounds leavingReserve() {
         return new ConnectionBounds(all - all / 8, ofAddress);
     }
+
+    /** The limits for streams, which leave an eighth to requests, also where all clients come through one proxy. */
+    public ConnectionBounds ofStreams() {
+        return new ConnectionBounds(all - all / 8, ofAddress - ofAddress / 8);
+    }
 }

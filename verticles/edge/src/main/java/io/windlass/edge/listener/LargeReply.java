@@ -1,5 +1,6 @@
 package io.windlass.edge.listener;
 
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.ports.MemoryPool;
 
@@ -29,6 +30,7 @@ public final class LargeReply {
             return true;
         }
         if (pool.used() > 0 && pool.free() < size) {
+            Shed.REPLIES.add();
             return false;
         }
         pool.acquire(size);

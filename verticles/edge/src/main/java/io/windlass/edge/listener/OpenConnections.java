@@ -1,5 +1,6 @@
 package io.windlass.edge.listener;
 
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.Map;
 import java.util.Optional;
@@ -44,8 +45,21 @@ public final class OpenConnections {
         pool.ifPresent(memory -> memory.acquire(BYTES_EACH));
         int all = count.incrementAndGet();
         int ofAddress = byAddress.merge(address, 1, Integer::sum);
-        return whole.map(more -> more.opened(address, bounds))
-                .orElse(all <= bounds.all() && ofAddress <= bounds.ofAddress());
+        if (whole.isPresent()) {
+            return whole.get().opened(address, bounds);
+        }
+        boolean isAllowed = all <= bounds.all() && ofAddress <= bounds.ofAddress();
+        if (!isAllowed) {
+            Shed.CONNECTIONS.add();
+        }
+        return isAllowed;
+    }
+
+    /** Whether the node-wide totals are within {@code bounds}. */
+    public boolean isWithin(String address, ConnectionBounds bounds) {
+        return whole.map(more -> more.isWithin(address, bounds))
+                .orElseGet(
+                        () -> count.get() <= bounds.all() && byAddress.getOrDefault(address, 0) <= bounds.ofAddress());
     }
 
     /** Removes a closed connection from the counts. */

@@ -3,7 +3,6 @@ package io.windlass.edge.listener;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -58,11 +57,11 @@ public record TlsFiles(String certificate, String key) {
         return options;
     }
 
-    /** Turns TLS on for a port. Handshakes run on workers: each takes milliseconds. */
+    /** Turns TLS on for a port. Handshakes are admitted, since each computes for milliseconds. */
     public void secure(NetServerOptions options) {
         options.setSsl(true)
                 .setKeyCertOptions(pair())
                 .setEnabledSecureTransportProtocols(PROTOCOLS)
-                .setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true));
+                .setSslEngineOptions(AdmittedHandshake.options(AdmittedHandshake.QUEUE));
     }
 }

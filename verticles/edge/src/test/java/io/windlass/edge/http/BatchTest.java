@@ -59,6 +59,22 @@ class BatchTest {
     }
 
     @Test
+    void theBodyOfABatchStaysChargedUntilItsWorkEndsAlthoughItsClientHasLeft() throws IOException {
+        CompletableFuture<Void> gate = server.service.holdNextBatch();
+        String body = "{\"counts\":[" + add("t-1", 5) + " ".repeat(200_000) + "]}";
+        try (RawClient impatient = server.connect()) {
+            impatient.post(PATH, body);
+            Await.until(server.service::holdsACall);
+        }
+        Await.until(() -> server.connections() == 1);
+        assertEquals(200, client.get("/health/live").read().status());
+
+        assertEquals(body.length(), server.bodyBytes());
+        gate.complete(null);
+        Await.until(() -> server.bodyBytes() == 0);
+    }
+
+    @Test
     void whatIsWrongWithAnItemStaysWithIt() throws IOException {
         client.post(
                 PATH,

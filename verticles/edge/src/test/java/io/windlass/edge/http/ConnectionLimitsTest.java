@@ -175,6 +175,29 @@ class ConnectionLimitsTest {
         }
     }
 
+    @Test
+    void socketsOfOneAddressLeaveAnEighthOfItsConnectionsToRequests() throws Exception {
+        connections = 1_000;
+        perAddress = 16;
+        start(HttpTimes.USUAL);
+        String upgrade = UPGRADE.replace("/v1/console/live", "/v1/stream").replace("\n", "\r\n");
+        List<RawClient> sockets = new ArrayList<>();
+        for (int i = 0; i < 14; i++) {
+            sockets.add(connect());
+            assertEquals(101, sockets.get(i).send(upgrade).read().status());
+        }
+
+        try (RawClient next = connect()) {
+            RawClient.Response refused = next.send(upgrade).read();
+            assertEquals(503, refused.status());
+            assertEquals("1", refused.header("retry-after"));
+            assertEquals(200, next.get("/health/live").read().status());
+        }
+        for (RawClient socket : sockets) {
+            socket.close();
+        }
+    }
+
     /** The check is that none of its connections is counted for ever. */
     @Test
     void theSocketOfTheConsoleOutlivesTheRestOfAConnectionAndIsCountedUntilItCloses() throws Exception {

@@ -19,6 +19,7 @@ import io.windlass.edge.http.pages.Asset;
 import io.windlass.edge.http.pages.ClusterRoutes;
 import io.windlass.edge.http.pages.NodeStatus;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
@@ -145,11 +146,12 @@ public final class ServerFixture implements AutoCloseable {
         return verticle.port();
     }
 
-    /** The warnings and errors that were logged, except for refused credentials. */
+    /** The warnings and errors that were logged, except for refused credentials and shed work. */
     List<String> complaints() {
         return List.copyOf(log.list).stream()
                 .filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
                 .filter(event -> !event.getLoggerName().equals(RefusedCredentials.class.getName()))
+                .filter(event -> !event.getLoggerName().equals(Shed.class.getName()))
                 .map(ILoggingEvent::toString)
                 .toList();
     }

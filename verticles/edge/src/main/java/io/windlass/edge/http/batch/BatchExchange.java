@@ -1,9 +1,12 @@
 package io.windlass.edge.http.batch;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyCollector;
+import io.windlass.edge.http.handler.BodyReservation;
+import io.windlass.edge.http.handler.KeyedRequest;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.BatchContext;
@@ -29,6 +32,9 @@ final class BatchExchange implements BodyCollector.Receiver {
     private final long startNanos;
     private Optional<BatchContext> context = Optional.empty();
 
+    /** The parsed batch is about as large as its body, and outlives a client that leaves. */
+    private Runnable releaseBody = () -> {};
+
     BatchExchange(HttpBatchHandler<?> handler, HttpServerRequest request, long startNanos) {
         this.handler = handler;
         this.request = request;
@@ -42,7 +48,7 @@ final class BatchExchange implements BodyCollector.Receiver {
 
     @Override
     public void refused(Problem why) {
-        handler.meter().answered(Responder.send(request.response(), why), startNanos);
+        answered(Responder.send(request.response(), why));
     }
 
     @Override
@@ -60,8 +66,9 @@ final class BatchExchange implements BodyCollector.Receiver {
             refused(Problem.of(parameter.get()));
             return;
         }
+        releaseBody = BodyReservation.retain(request);
         handler.heavy()
-                .run(bytes.length, () -> call(bytes))
+                .admit(request, bytes.length, () -> call(bytes), () -> refused(Problem.OVERLOADED))
                 .onSuccess(refusal -> refusal.ifPresent(this::refused))
                 .onFailure(this::fail);
     }
@@ -97,15 +104,24 @@ final class BatchExchange implements BodyCollector.Receiver {
     }
 
     private void answer(ReadBatch batch) {
+        if (request.response().closed() && !(request instanceof KeyedRequest)) {
+            answered(HttpResponseStatus.OK.code());
+            return;
+        }
         handler.heavy()
                 .run(batch.count() * RESULT_BYTES, batch::results)
                 .map(results -> Responder.send(request.response(), batch.position(), results))
-                .onSuccess(status -> handler.meter().answered(status, startNanos))
+                .onSuccess(this::answered)
                 .onFailure(this::fail);
     }
 
     private void fail(Throwable bug) {
-        handler.meter().answered(Responder.fail(request.response(), bug), startNanos);
+        answered(Responder.fail(request.response(), bug));
+    }
+
+    private void answered(int status) {
+        releaseBody.run();
+        handler.meter().answered(status, startNanos);
     }
 
     /** Reads the body, or sends the refusal and discards the body. */

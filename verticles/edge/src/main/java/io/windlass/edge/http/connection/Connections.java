@@ -7,12 +7,17 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.UserStreams;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Refusals;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.ConnectionBounds;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.SlowClients;
+import io.windlass.edge.overload.Shed;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.answer.Unavailable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,9 +48,18 @@ public final class Connections {
     private static final long CHECK_MILLIS_MAX = 500;
     private static final int PINGS_PER_TIMEOUT = 3;
 
+    private static final Problem NO_ROOM = Problem.of(new Unavailable(
+            Unavailable.Reason.OVERLOADED, "too many open connections for another stream: try again, or another node"));
+    private static final Problem TOO_MANY_OF_USER = new Problem(
+            ProblemKind.RATE_LIMITED,
+            "this user has " + UserStreams.MAX + " streams and downloads open: close one",
+            out -> {},
+            1);
+
     private final Map<HttpConnection, State> states = new HashMap<>();
     private final Map<TextSocket, SocketLease> sockets = new HashMap<>();
     private final OpenConnections open;
+    private final UserStreams users;
     private final ConnectionBounds bounds;
     private final HttpTimes times;
     private final Callers callers;
@@ -55,8 +69,9 @@ public final class Connections {
      * @param sizes the limits beyond which new connections are closed
      * @param callers knows the tokens that renew a connection
      */
-    public Connections(OpenConnections open, HttpSizes sizes, HttpTimes times, Callers callers) {
+    public Connections(OpenConnections open, UserStreams users, HttpSizes sizes, HttpTimes times, Callers callers) {
         this.open = open;
+        this.users = users;
         this.bounds = sizes.bounds();
         this.times = times;
         this.callers = callers;
@@ -65,6 +80,7 @@ public final class Connections {
     private static final class State {
         private Optional<HttpServerRequest> request = Optional.empty();
         private final String address;
+        private Runnable endStream = () -> {};
         private boolean isIdle;
         private long sinceNanos;
         private long unreadPlace;
@@ -73,6 +89,11 @@ public final class Connections {
         State(String address, long openedNanos) {
             this.address = address;
             sinceNanos = openedNanos;
+        }
+
+        void endStream() {
+            endStream.run();
+            endStream = () -> {};
         }
 
         /** The time for which the client of a stream has not taken a byte that waits for it. */
@@ -101,10 +122,36 @@ public final class Connections {
     public void asked(HttpServerRequest request, long nanos) {
         State state = states.get(request.connection());
         if (state != null) {
+            state.endStream();
             state.request = Optional.of(request);
             state.isIdle = false;
             state.sinceNanos = nanos;
         }
+    }
+
+    /** Admits a WebSocket or an event stream of a known caller, or returns its refusal. */
+    public Optional<Problem> admitStream(HttpServerRequest request) {
+        if (!open.isWithin(request.connection().remoteAddress().hostAddress(), bounds.ofStreams())) {
+            Shed.CONNECTIONS.add();
+            return Optional.of(NO_ROOM);
+        }
+        return admitDownload(request);
+    }
+
+    /** Counts a response for its user until it ends, or returns its refusal. */
+    public Optional<Problem> admitDownload(HttpServerRequest request) {
+        State state = states.get(request.connection());
+        Optional<Caller> caller = HttpGate.callerOf(request.connection());
+        if (state == null || caller.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Runnable> end = users.tryOpen(caller.get());
+        if (end.isEmpty()) {
+            Shed.USER_STREAMS.add();
+            return Optional.of(TOO_MANY_OF_USER);
+        }
+        state.endStream = end.get();
+        return Optional.empty();
     }
 
     /** The interval at which {@link #look} has to be called, in milliseconds. */
@@ -142,6 +189,7 @@ public final class Connections {
         } else if (state.isIdle) {
             closeAfter(times.idle(), waited, connection);
         } else if (request.response().ended()) {
+            state.endStream();
             state.isIdle = true;
             state.sinceNanos = nowNanos;
         } else {
@@ -194,7 +242,11 @@ public final class Connections {
         if (state != null) {
             // The listener must not keep the state, which refers to the whole HTTP connection.
             String address = state.address;
-            channel.closeFuture().addListener(gone -> open.closed(address));
+            Runnable endStream = state.endStream;
+            channel.closeFuture().addListener(gone -> {
+                endStream.run();
+                open.closed(address);
+            });
         }
         channel.pipeline().addFirst(new IdleStateHandler(times.idle().toNanos(), 0, 0, TimeUnit.NANOSECONDS));
         Optional<Caller> caller = HttpGate.callerOf(request.connection());
@@ -229,6 +281,7 @@ public final class Connections {
     private void closed(HttpConnection connection) {
         State state = states.remove(connection);
         if (state != null) {
+            state.endStream();
             open.closed(state.address);
         }
     }

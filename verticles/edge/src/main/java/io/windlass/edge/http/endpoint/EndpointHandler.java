@@ -3,6 +3,7 @@ package io.windlass.edge.http.endpoint;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.handler.BodyLimit;
 import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpGate;
@@ -40,13 +41,20 @@ public record EndpointHandler<S>(
         BodyLimit body,
         HeavyWork heavy,
         SharedHttp shared,
+        Connections connections,
         Optional<ListedRows.Shape> rows,
         boolean isTagged,
         Optional<SingleRequests<S>> singles)
         implements HttpHandler {
 
     public static <S> EndpointHandler<S> of(
-            Feature<S> feature, Endpoint<S> endpoint, Service service, SharedHttp shared, HeavyWork heavy, int max) {
+            Feature<S> feature,
+            Endpoint<S> endpoint,
+            Service service,
+            SharedHttp shared,
+            HeavyWork heavy,
+            Connections connections,
+            int max) {
         return new EndpointHandler<>(
                 EndpointCall.of(feature, endpoint, service),
                 new HttpGate(shared.callers()),
@@ -54,6 +62,7 @@ public record EndpointHandler<S>(
                 new BodyLimit(max, shared.bodies(feature)),
                 heavy,
                 shared,
+                connections,
                 ListedRows.Shape.of(endpoint),
                 Preconditions.isTagged(endpoint, feature.endpoints()),
                 SingleRequests.of(feature, endpoint, service));

@@ -109,7 +109,11 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                 return;
             }
             handler.heavy()
-                    .run(bytes.length, () -> call.reader().read(known.principal(), path, parameters, bytes, header))
+                    .admit(
+                            request,
+                            bytes.length,
+                            () -> call.reader().read(known.principal(), path, parameters, bytes, header),
+                            () -> refused(Problem.OVERLOADED))
                     .onSuccess(this::serve)
                     .onFailure(sender::fail);
         } catch (RuntimeException | Error bug) {

@@ -33,7 +33,9 @@ public record ListPages(
     private static final String LIMIT = "limit";
 
     /** The page size for fetching a whole list. */
-    private static final String ROWS = "1000";
+    static final int LONG_ROWS = 1_000;
+
+    private static final String ROWS = Integer.toString(LONG_ROWS);
 
     /** Receives a page. */
     public interface Receiver {
@@ -46,6 +48,11 @@ public record ListPages(
         boolean takesLimit = call.endpoint().fields().stream()
                 .anyMatch(field -> field.name().equals(LIMIT) && field.read(ROWS) instanceof Read.Good<?>);
         return takesLimit ? without(query, LIMIT + "=") + LIMIT + "=" + ROWS : query;
+    }
+
+    /** Returns {@code query} with the default page size. */
+    static String inShortPages(String query) {
+        return without(query, LIMIT + "=");
     }
 
     /** Whether {@code query} has a {@code limit} parameter. */
@@ -95,7 +102,7 @@ public record ListPages(
 
     /** Like {@link #behind}, for a page of the default length, so that the loop serves other requests in between. */
     static String following(String query, String cut) {
-        return behind(without(query, LIMIT + "="), cut);
+        return behind(inShortPages(query), cut);
     }
 
     Read<Request> read(String query) {

@@ -1,5 +1,7 @@
 package io.windlass.edge.http.endpoint;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -10,6 +12,9 @@ import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.listener.LargeReply;
+import io.windlass.edge.listener.SlowClients;
+import io.windlass.edge.overload.Shed;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.feature.Priority;
@@ -20,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Streams the rows of all pages of a list, with back-pressure. A request with a {@code limit} gets
+ * Streams the rows of all pages of a list, one page in flight at a time. A request with a {@code limit} gets
  * one page; its header {@code Link} leads to the next one (RFC 8288). Server-sent events continue
  * with new rows.
  *
@@ -36,8 +41,8 @@ final class RowExchange {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final long startNanos;
+    private final PageRoom room;
     private Runnable onGone = () -> {};
-    private Runnable onDrain = () -> {};
     private boolean isOnePage;
     private boolean hasBegun;
     private boolean hasRows;
@@ -55,14 +60,23 @@ final class RowExchange {
         this.request = request;
         this.response = request.response();
         this.startNanos = startNanos;
+        this.room = new PageRoom(
+                handler.replies(),
+                (millis, task) -> Vertx.currentContext().owner().setTimer(millis, timer -> task.run()),
+                () -> SlowClients.close(HttpGate.channel(request.connection())));
     }
 
     /** Starts the response; {@code path} holds the path parameters. */
     void begin(List<String> path) {
         HttpGate.Entry entry = handler.gate().admit(request, handler.call().permission());
-        Optional<Problem> refusal = entry.refusal().or(() -> BodyCollector.unexpected(request));
+        Optional<Problem> refusal =
+                entry.refusal().or(() -> BodyCollector.unexpected(request)).or(this::admit);
         if (refusal.isPresent()) {
             refuse(refusal.get());
+            return;
+        }
+        if (!HttpGate.channel(request.connection()).isActive()) {
+            // A pipelined request hears of no close that came before its turn.
             return;
         }
         response.exceptionHandler(trouble -> gone());
@@ -75,17 +89,28 @@ final class RowExchange {
                 Optional.ofNullable(request.headers().get(Responder.POSITION)));
         String query = firstQuery();
         if (format == RowFormat.EVENTS) {
-            EventFollower<?> follower = new EventFollower<>(handler, pages, pages.inLongPages(query), new ServerSent());
+            EventFollower<?> follower = new EventFollower<>(handler, pages, sized(pages, query), new ServerSent());
             onGone = follower::end;
             follower.begin();
         } else {
             isOnePage = ListPages.hasLimit(query);
-            ask(pages, isOnePage ? query : pages.inLongPages(query));
+            ask(pages, isOnePage ? query : sized(pages, query));
         }
+    }
+
+    private Optional<Problem> admit() {
+        return format == RowFormat.EVENTS
+                ? handler.connections().admitStream(request)
+                : handler.connections().admitDownload(request);
+    }
+
+    private String sized(ListPages pages, String query) {
+        return room.tryLongPage() ? pages.inLongPages(query) : ListPages.inShortPages(query);
     }
 
     private void gone() {
         isGone = true;
+        room.close();
         onGone.run();
     }
 
@@ -102,14 +127,12 @@ final class RowExchange {
 
     private void ask(ListPages pages, String query) {
         if (!isGone) {
-            pages.ask(
-                    query,
-                    (page, reply) -> Responder.attempt(response, () -> send(pages, query, page, reply)),
-                    this::refuse);
+            pages.ask(query, (page, reply) -> attempt(() -> send(pages, query, page, reply)), this::refuse);
         }
     }
 
     private void refuse(Problem problem) {
+        room.close();
         if (hasBegun) {
             request.connection().close();
         } else {
@@ -122,31 +145,44 @@ final class RowExchange {
             return;
         }
         Optional<String> next = page.cursor().map(cursor -> ListPages.at(query, cursor));
+        Buffer rows = format.rows(shape, page.rows());
+        if (!hasBegun && !room.admits(rows.length())) {
+            Shed.REPLIES.add();
+            refuse(Problem.of(new LargeReply(handler.replies(), true).refusal()));
+            return;
+        }
         if (!hasBegun) {
             begin(reply, next.filter(any -> isOnePage));
         }
-        writeRows(page);
-        if (next.isEmpty() || isOnePage) {
-            response.end(format.tail());
-            handler.meter().answered(200, startNanos);
-        } else {
-            Runnable more = () -> Responder.attempt(response, () -> ask(pages, next.get()));
-            whenWritable(() -> PageTurns.here().later(more));
-        }
-    }
-
-    private void writeRows(ListedRows page) {
+        room.writing(rows.length());
         if (hasRows && !page.rows().isEmpty()) {
             write(Buffer.buffer(format.between()));
         }
         hasRows |= !page.rows().isEmpty();
-        write(format.rows(shape, page.rows()));
+        Future<Void> written = write(rows);
+        if (next.isEmpty() || isOnePage) {
+            written.onComplete(any -> room.close());
+            response.end(format.tail());
+            handler.meter().answered(200, startNanos);
+        } else {
+            Runnable more = () -> attempt(() -> ask(pages, sized(pages, next.get())));
+            written.onSuccess(any -> PageTurns.here().later(() -> room.written(more)))
+                    .onFailure(why -> gone());
+        }
     }
 
-    private void write(Buffer bytes) {
-        if (bytes.length() > 0) {
-            response.write(bytes);
+    private void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error bug) {
+            InternalErrors.HTTP.add(bug);
+            refuse(Problem.FAILED);
         }
+    }
+
+    /** The result tells when the socket has taken the bytes; the write queue of Vert.x counts only writes. */
+    private Future<Void> write(Buffer bytes) {
+        return bytes.length() > 0 ? response.write(bytes) : Future.succeededFuture();
     }
 
     private void begin(Reply reply, Optional<String> next) {
@@ -158,24 +194,9 @@ final class RowExchange {
         if (format != RowFormat.EVENTS) {
             response.setChunked(true)
                     .putHeader(HttpHeaders.CONTENT_TYPE, format.mediaType())
-                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                    .drainHandler(room -> drained());
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             write(format.head(shape));
         }
-    }
-
-    private void whenWritable(Runnable action) {
-        if (response.writeQueueFull()) {
-            onDrain = action;
-        } else {
-            action.run();
-        }
-    }
-
-    private void drained() {
-        Runnable action = onDrain;
-        onDrain = () -> {};
-        Responder.attempt(response, action);
     }
 
     /** Server-sent events, which begin with the first page. */
@@ -202,8 +223,10 @@ final class RowExchange {
             handler.heavy()
                     .of(Priority.NORMAL)
                     .run(page.rows().size() * RowFormat.USUAL_ROW_BYTES, () -> format.rows(shape, page.rows()))
-                    .onSuccess(text -> Responder.attempt(
-                            response, () -> events.orElseThrow().write(text, then)))
+                    .onSuccess(text -> attempt(() -> {
+                        room.writing(text.length());
+                        events.orElseThrow().write(text, () -> room.written(then));
+                    }))
                     .onFailure(bug -> {
                         InternalErrors.HTTP.add(bug);
                         refuse(Problem.FAILED);

@@ -4,6 +4,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.overload.Shed;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Unavailable;
@@ -37,7 +38,7 @@ public final class BodyCollector implements Handler<Buffer> {
     private final Receiver receiver;
     private byte[] body = NOTHING;
     private int length;
-    private int reservedBytes;
+    private Optional<Runnable> reservation = Optional.empty();
     private boolean isDraining;
     private boolean closesAtEnd;
     private int drainedBytes;
@@ -99,7 +100,7 @@ public final class BodyCollector implements Handler<Buffer> {
             }
         } else if (length + chunk.length() > limit.bytesMax()) {
             refuseSize();
-        } else if (length == 0 || reservedBytes > 0 || tryReserve()) {
+        } else if (length == 0 || reservation.isPresent() || tryReserve()) {
             int end = length + chunk.length();
             if (end > body.length) {
                 // Nearly every body comes in one piece.
@@ -117,6 +118,7 @@ public final class BodyCollector implements Handler<Buffer> {
         long announced = announcedBytes(request);
         int bytes = announced > 0 ? (int) announced : limit.bytesMax();
         if (!limit.room().tryAcquire(bytes)) {
+            Shed.BODIES.add();
             refuse(Problem.of(new Unavailable(
                     Unavailable.Reason.OVERLOADED,
                     "too many large requests: send the same one again;"
@@ -124,7 +126,7 @@ public final class BodyCollector implements Handler<Buffer> {
                             + limit.room().shortage())));
             return false;
         }
-        reservedBytes = bytes;
+        reservation = Optional.of(BodyReservation.of(request, limit.room(), bytes));
         // Keep the reservation until the response: the parsed request is about as large.
         request.response().endHandler(answered -> releaseReservation());
         request.response().closeHandler(gone -> releaseReservation());
@@ -134,10 +136,7 @@ public final class BodyCollector implements Handler<Buffer> {
     }
 
     private void releaseReservation() {
-        if (reservedBytes > 0) {
-            limit.room().release(reservedBytes);
-            reservedBytes = 0;
-        }
+        reservation.ifPresent(Runnable::run);
     }
 
     /**

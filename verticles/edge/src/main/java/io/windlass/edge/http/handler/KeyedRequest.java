@@ -167,9 +167,12 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                 .collect(Collectors.joining(
                         "&", "", " " + EntityTags.condition(this).orElse("")));
         boolean isLines = MediaTypes.isLines(this);
-        then(
-                heavy.run(body.length, () -> new RequestPrint(use, key, head, body, isLines, isOrder())),
-                print -> new KeyClaim(caller, print, body, receiver).begin());
+        Future<RequestPrint> printed = heavy.admit(
+                delegate,
+                body.length,
+                () -> new RequestPrint(use, key, head, body, isLines, isOrder()),
+                () -> receiver.refused(Problem.OVERLOADED));
+        then(printed, print -> new KeyClaim(caller, print, body, receiver).begin());
     }
 
     /** Whether the request is a single one in money, whose id compares its values once more. */
@@ -230,7 +233,8 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         }
 
         private void claim(KeyNote claim, boolean isFirst) {
-            then(submit(claim), answer -> {
+            Runnable releaseBody = BodyReservation.retain(KeyedRequest.this);
+            then(submit(claim).andThen(any -> context().runOnContext(later -> releaseBody.run())), answer -> {
                 if (answer instanceof Answer.Accepted accepted) {
                     String last =
                             JsonWriter.write(accepted.document()).toJsonObject().getString(KeyNote.MEMBER);

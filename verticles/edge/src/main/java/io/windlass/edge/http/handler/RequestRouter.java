@@ -49,7 +49,7 @@ public final class RequestRouter {
         this.service = service;
         this.other = shared.meters().ofOthers(service);
         this.foreign = new ForeignPages(shared.callers(), origins);
-        this.heavy = new HeavyWork(vertx);
+        this.heavy = new HeavyWork(vertx, shared.heavy());
         this.web = Router.router(vertx);
         web.route().useNormalizedPath(false).handler(context -> {
             context.put(START, System.nanoTime());

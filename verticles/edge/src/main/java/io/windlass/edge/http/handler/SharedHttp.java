@@ -3,6 +3,7 @@ package io.windlass.edge.http.handler;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.UserStreams;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.stream.StreamThreads;
 import io.windlass.kernel.feature.Feature;
@@ -22,6 +23,7 @@ import java.util.List;
  * @param allBodies the same with the reserve
  * @param replies the memory for large unread replies, without the reserve of the wallet
  * @param allReplies the same with the reserve
+ * @param heavy the queues in which large bodies are parsed and rendered
  * @param more handlers that belong to no feature
  */
 public record SharedHttp(
@@ -34,6 +36,8 @@ public record SharedHttp(
         MemoryPool replies,
         MemoryPool allReplies,
         StreamThreads streams,
+        HeavyWork.Queues heavy,
+        UserStreams userStreams,
         List<DescribedHandler> more) {
     /** The largest batch of transfers. */
     private static final long RESERVE_MIN = 4 << 20;
@@ -65,6 +69,8 @@ public record SharedHttp(
                 unbounded,
                 unbounded,
                 new StreamThreads(),
+                HeavyWork.Queues.create(),
+                new UserStreams(),
                 List.of());
     }
 
@@ -82,6 +88,8 @@ public record SharedHttp(
                 replies,
                 allReplies,
                 streams,
+                heavy,
+                userStreams,
                 List.copyOf(all));
     }
 
@@ -94,7 +102,19 @@ public record SharedHttp(
      * Returns a copy that counts large replies in {@code others}, and the wallet's in {@code all}.
      */
     public SharedHttp withReplies(MemoryPool others, MemoryPool all) {
-        return new SharedHttp(registry, meters, callers, connections, bodies, allBodies, others, all, streams, more);
+        return new SharedHttp(
+                registry,
+                meters,
+                callers,
+                connections,
+                bodies,
+                allBodies,
+                others,
+                all,
+                streams,
+                heavy,
+                userStreams,
+                more);
     }
 
     /** The memory for a feature's large replies. */

@@ -38,7 +38,7 @@ record ConversationHandler<S>(
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
-        reader.read(request, path).ifPresent(read -> open(request, read));
+        reader.read(request, path, connections).ifPresent(read -> open(request, read));
     }
 
     private void open(HttpServerRequest request, Request read) {

@@ -1,6 +1,7 @@
 package io.windlass.edge.http.push;
 
 import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.handler.ForeignPages;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
@@ -40,9 +41,10 @@ record StreamReader(Permission permission, HttpGate gate, RequestReader reader) 
     }
 
     /** Admits and parses a request; on failure, sends the problem and returns empty. */
-    Optional<Request> read(HttpServerRequest request, List<String> path) {
+    Optional<Request> read(HttpServerRequest request, List<String> path, Connections connections) {
         HttpGate.Entry entry = gate.admit(request, permission);
-        Optional<Problem> refusal = entry.refusal().or(() -> ForeignPages.readRefusal(request));
+        Optional<Problem> refusal =
+                entry.refusal().or(() -> ForeignPages.readRefusal(request)).or(() -> connections.admitStream(request));
         if (refusal.isPresent()) {
             Responder.send(request.response(), refusal.get());
             return Optional.empty();

@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import java.util.List;
+import java.util.Optional;
 
 /** Upgrades requests for {@code /v1/stream} to WebSockets (RFC 6455). */
 public record StreamHandler(
@@ -27,8 +28,9 @@ public record StreamHandler(
             return;
         }
         HttpGate.Entry entry = new HttpGate(callers).identify(request);
-        if (entry.refusal().isPresent()) {
-            Responder.send(request.response(), entry.refusal().get());
+        Optional<Problem> refusal = entry.refusal().or(() -> connections.admitStream(request));
+        if (refusal.isPresent()) {
+            Responder.send(request.response(), refusal.get());
             return;
         }
         StreamService service = new StreamService(handlers, entry.caller());

@@ -14,6 +14,7 @@ import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.Quota;
+import io.windlass.edge.access.UserStreams;
 import io.windlass.edge.http.HttpSettings;
 import io.windlass.edge.listener.OpenConnections;
 import java.io.IOException;
@@ -41,7 +42,11 @@ class PushConnectionTest {
     private final Vertx vertx = Vertx.vertx();
     private final HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
     private final Connections connections = new Connections(
-            new OpenConnections(), settings.sizes(), settings.times(), new Callers(List.of(), () -> Quota.UNLIMITED));
+            new OpenConnections(),
+            new UserStreams(),
+            settings.sizes(),
+            settings.times(),
+            new Callers(List.of(), () -> Quota.UNLIMITED));
     private final AtomicInteger drains = new AtomicInteger();
     private final AtomicInteger closes = new AtomicInteger();
 
