@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -195,7 +196,9 @@ class ScrapesTest {
         follow(0, job.formatted(directory) + PROBING);
         await(0, label("filepath"), List.of(first.toString()));
 
-        Files.writeString(first, "- targets: [hush");
+        // A file that is written in place is empty for a moment, which is a valid list of no targets.
+        Path broken = Files.writeString(directory.resolve("a.new"), "- targets: [hush");
+        Files.move(broken, first, StandardCopyOption.ATOMIC_MOVE);
         Files.writeString(directory.resolve("b.yml"), "- targets: [b]");
         await(0, label("instance"), List.of("a", "b"));
         String error =
