@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientWebSocket;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.WebSocketClient;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.Callers;
@@ -40,6 +41,10 @@ class PushConnectionTest {
             """.replace("\n", "\r\n");
 
     private final Vertx vertx = Vertx.vertx();
+
+    /** Vert.x closes a client, with its sockets, once the garbage collector finds it unused. */
+    private final WebSocketClient clients = vertx.createWebSocketClient();
+
     private final HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
     private final Connections connections = new Connections(
             new OpenConnections(),
@@ -64,7 +69,7 @@ class PushConnectionTest {
             socket.flush();
         }));
         CompletableFuture<String> received = new CompletableFuture<>();
-        ClientWebSocket client = vertx.createWebSocketClient().webSocket();
+        ClientWebSocket client = clients.webSocket();
         client.textMessageHandler(received::complete).exceptionHandler(received::completeExceptionally);
 
         client.connect(server.actualPort(), "127.0.0.1", "/").await().writeTextMessage("ab");
