@@ -133,9 +133,9 @@ class ClientIT {
         }
         Got trial = http.get("/v1/audit/trial-balance").expect(200);
         assertEquals("true", trial.at("/balanced"));
-        // The log also has the currencies, and the event that begins its checkpoints.
-        int events = 2 + names.size() + Traffic.TRANSFERS;
-        assertEquals("1:" + events, trial.at("/partitions/0/position"));
+        // The position would also count the node's own events, which a timer adds.
+        Got outcomes = http.get("/v1/events?types=transfer.*").expect(200);
+        assertEquals(Traffic.TRANSFERS, outcomes.body().lines().count());
     }
 
     private io.windlass.edge.client.Client connect(int port) {
