@@ -79,7 +79,7 @@ groups:
           description: "Clients send more than the node can serve. Find out which and limit their keys, or add processors."
 
       - alert: WindlassShedsWork
-        expr: rate(windlass_shed_total[5m]) > 0
+        expr: rate(windlass_shed_total{work!="commands"}[5m]) > 0
         for: 5m
         labels: {severity: ticket}
         annotations:

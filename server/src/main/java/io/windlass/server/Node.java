@@ -30,6 +30,7 @@ import io.windlass.server.partitions.NodePartitions;
 import io.windlass.server.partitions.QueueNodes;
 import io.windlass.server.partitions.Replicas;
 import io.windlass.server.partitions.Upgrade;
+import io.windlass.server.replica.SeparateLoops;
 import io.windlass.server.systems.Engines;
 import io.windlass.server.systems.Features;
 import io.windlass.server.systems.LiveLocations;
@@ -121,6 +122,10 @@ final class Node {
         out.open(metrics.outside(), registry);
         this.ports = ports();
         this.scrub = scrub();
+    }
+
+    Vertx vertx() {
+        return vertx;
     }
 
     /** Reports the journals whose last write was dropped before the node was made. */
@@ -283,7 +288,9 @@ final class Node {
     }
 
     private Future<Void> startPeers() {
-        return peers.map(others -> others.start().<Void>mapEmpty()).orElse(Future.succeededFuture());
+        return peers.map(others ->
+                        others.start(new SeparateLoops(vertx, "peers", 1)::host).<Void>mapEmpty())
+                .orElse(Future.succeededFuture());
     }
 
     /**

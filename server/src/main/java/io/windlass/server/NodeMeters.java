@@ -8,7 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerTls;
 import io.windlass.edge.listener.TlsFiles;
-import io.windlass.edge.node.routing.FullCount;
+import io.windlass.edge.overload.Shed;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.meters.CertificateMeters;
 import io.windlass.server.meters.LowSpace;
@@ -37,7 +37,7 @@ final class NodeMeters {
     }
 
     static void countRefusals(MeterRegistry registry) {
-        FunctionCounter.builder("windlass_overloaded", FullCount.class, any -> FullCount.sum())
+        FunctionCounter.builder("windlass_overloaded", Shed.COMMANDS, Shed::sum)
                 .description("Requests rejected because the node was overloaded")
                 .register(registry);
     }

@@ -3,6 +3,7 @@ package io.windlass.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertx.core.Future;
+import io.vertx.core.internal.VertxInternal;
 import io.windlass.base.client.Await;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.server.config.GroupCounts;
@@ -81,6 +82,11 @@ public final class LocalNode implements AutoCloseable {
                 .toCompletionStage()
                 .toCompletableFuture()
                 .applyToEither(mistake.thenCompose(LocalNode::failed), ready -> ready);
+    }
+
+    /** Blocks the event loops of Vert.x until {@code end}, as a step would that never ends. */
+    void hang(CompletableFuture<Void> end) {
+        ((VertxInternal) node.vertx()).nettyEventLoopGroup().forEach(loop -> loop.execute(end::join));
     }
 
     /** The lines that a process would have written to standard error. */

@@ -55,6 +55,10 @@ public final class PlacedNodes implements AutoCloseable {
         running.put(number, new LocalNode(data(number), all));
     }
 
+    LocalNode node(int number) {
+        return running.get(number);
+    }
+
     public int binaryPort(int number) {
         return ports.first() + BINARY_PORTS + number;
     }

@@ -115,7 +115,8 @@ public record Replicas(
         boolean isSeparate = group.name().equals(GroupKind.LIVE.groupName())
                 && (loops > 1 || config.peers().names().size() > 1);
         return isSeparate
-                ? new SeparateLoops(vertx, Math.min(loops, group.numbers().size()))::host
+                ? new SeparateLoops(
+                        vertx, "live", Math.min(loops, group.numbers().size()))::host
                 : UnaryOperator.identity();
     }
 

@@ -13,18 +13,19 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Event loops outside the pool of Vert.x, for partitions whose steps can take seconds. In the pool, such a step would
- * hold up money and the heartbeats of all groups. The threads start with their first task, and end with the process.
+ * Event loops outside the pool of Vert.x, for partitions whose steps can take seconds and would hold up money, and
+ * for the peer network, whose heartbeats wait for no step. The threads start with their first task, and end with the
+ * process.
  */
 public final class SeparateLoops {
     private static final int IO_RATIO = 50;
 
     private final EventLoopGroup loops;
 
-    public SeparateLoops(Vertx vertx, int count) {
+    public SeparateLoops(Vertx vertx, String name, int count) {
         loops = ((VertxInternal) vertx)
                 .transport()
-                .eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, count, SeparateLoops::thread, IO_RATIO);
+                .eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, count, work -> thread(name, work), IO_RATIO);
     }
 
     /** Wraps a verticle so that it runs on the next of these loops. */
@@ -56,8 +57,9 @@ public final class SeparateLoops {
         });
     }
 
-    private static Thread thread(Runnable work) {
-        Thread thread = VertxThreadFactory.INSTANCE.newVertxThread(work, "live-eventloop", false, 0, TimeUnit.SECONDS);
+    private static Thread thread(String name, Runnable work) {
+        Thread thread =
+                VertxThreadFactory.INSTANCE.newVertxThread(work, name + "-eventloop", false, 0, TimeUnit.SECONDS);
         thread.setDaemon(true);
         return thread;
     }

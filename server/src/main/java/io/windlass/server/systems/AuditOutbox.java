@@ -12,6 +12,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.edge.access.AuditTrail;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.edge.request.Problem;
 import io.windlass.features.keys.KeysFeature;
 import io.windlass.kernel.endpoint.Principal;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class AuditOutbox implements AuditTrail {
     private static final Logger LOG = LoggerFactory.getLogger(AuditOutbox.class);
     private static final String FOLDER = "audit";
-    private static final int FILES_MAX = 10_000;
+    static final int FILES_MAX = 10_000;
     private static final long RETRY_MILLIS = 1_000;
 
     /** The longest time for which an answer waits for the log, and then for the disk. */
@@ -48,6 +49,7 @@ final class AuditOutbox implements AuditTrail {
     private final Vertx vertx;
     private final Context home;
     private final WorkerExecutor worker;
+    private final TaskLimit writes = new TaskLimit(FILES_MAX);
     private final NodeService service;
     private final KeysFeature feature;
     private final Disk disk;
@@ -117,7 +119,8 @@ final class AuditOutbox implements AuditTrail {
 
     /** Writes the file of an action whose first attempt may still succeed. */
     private Future<String> keep(AuditedAction action, long millis, Future<Void> first) {
-        return worker.executeBlocking(() -> write(action, millis), false)
+        return writes.tryStart(() -> worker.executeBlocking(() -> write(action, millis), false))
+                .orElseGet(() -> Future.failedFuture(FILES_MAX + " actions wait for the disk"))
                 .onSuccess(path -> first.onSuccess(any -> delete(path)).onFailure(why -> waiting.add(path)))
                 .onFailure(noFile -> first.onFailure(why -> giveUp(action.toString(), noFile)));
     }

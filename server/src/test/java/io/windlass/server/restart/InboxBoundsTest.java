@@ -65,7 +65,8 @@ class InboxBoundsTest {
 
     private void openAll(String prefix, int count) {
         machine.partition()
-                .submitWhole(count * 512, () -> IntStream.range(0, count).forEach(i -> open(prefix + i, Map.of())));
+                .submitWhole(
+                        count * 512, false, () -> IntStream.range(0, count).forEach(i -> open(prefix + i, Map.of())));
     }
 
     /** The loop does not run between the calls, so all commands stay in the inbox. */

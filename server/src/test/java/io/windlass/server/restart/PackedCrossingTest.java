@@ -202,7 +202,8 @@ class PackedCrossingTest {
                 machine.partition().submit(feature, packed, all, () -> isDone = true);
             } else {
                 machine.partition()
-                        .submitWhole(all.length * 512, () -> IntStream.of(all).forEach(this::submitAlone));
+                        .submitWhole(
+                                all.length * 512, false, () -> IntStream.of(all).forEach(this::submitAlone));
             }
             machine.runUntil(() -> isDone);
         }

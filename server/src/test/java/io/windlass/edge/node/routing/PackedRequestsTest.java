@@ -139,6 +139,28 @@ class PackedRequestsTest {
         }
     }
 
+    @Test
+    void freezesAreAdmittedWhileTheQueueOfTheLeaderRefusesTransfers() throws Exception {
+        try (JoinedCluster cluster = start(1, TimeUnit.HOURS.toNanos(1))) {
+            JoinedNode leader = cluster.node("a");
+            cluster.group(1).stick();
+            inOneTurn(
+                    leader,
+                    IntStream.range(0, JoinedNode.COMMANDS_MAX)
+                            .mapToObj(i -> Bodies.transfer(ANN, BOB, "0.01", "single-" + i))
+                            .toList());
+            Await.until(() -> leader.service.isFull(JoinedNode.FEATURES.get(0), true));
+
+            for (int i = 0; i < JoinedNode.COMMANDS_MAX; i++) {
+                Client http = cluster.node(i < JoinedNode.COMMANDS_MAX - 10 ? "a" : "b")
+                        .client();
+                var unused = http.startPost("/v1/accounts/" + ANN + "/freeze", "{\"direction\":\"debit\"}");
+            }
+
+            Await.until(() -> leader.service.isFull(JoinedNode.FEATURES.get(0), false));
+        }
+    }
+
     private static Map<String, Reply> inOneTurn(JoinedNode node, List<String> bodies) {
         SingleRequests<?> singles = singles(JoinedNode.FEATURES.get(0), node);
         Map<String, Reply> replies = new ConcurrentHashMap<>();

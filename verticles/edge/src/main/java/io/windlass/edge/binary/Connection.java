@@ -58,6 +58,7 @@ final class Connection implements Session.Line, ClientPort.Client {
         idleSinceNanos = System.nanoTime();
         channel().config().setRecvByteBufAllocator(READS);
         socket.messageHandler(this::take);
+        socket.exceptionHandler(trouble -> {});
         if (!isAllowed) {
             end(new Breach(ProtocolError.TOO_MANY_CONNECTIONS, "close another connection"));
         }

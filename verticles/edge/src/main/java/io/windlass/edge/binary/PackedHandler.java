@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Serves packed commands of one kind. Any thread.
@@ -83,11 +84,11 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
      *
      * @param commands a whole number of packed commands; this method takes ownership
      */
-    boolean serve(Caller caller, byte[] commands, Receiver receiver) {
+    boolean serve(Caller caller, byte[] commands, BooleanSupplier hasLeft, Receiver receiver) {
         int count = commands.length / kind.commandBytes();
         OneAnswer<byte[]> answer = new OneAnswer<>(InternalErrors.BINARY, () -> failed(count), receiver::results);
         boolean[] isWellFormed = {true};
-        answer.attempt(() -> isWellFormed[0] = serve(caller, commands, answer));
+        answer.attempt(() -> isWellFormed[0] = serve(caller, commands, hasLeft, answer));
         return isWellFormed[0];
     }
 
@@ -104,7 +105,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
         return results;
     }
 
-    private boolean serve(Caller caller, byte[] commands, OneAnswer<byte[]> answer) {
+    private boolean serve(Caller caller, byte[] commands, BooleanSupplier hasLeft, OneAnswer<byte[]> answer) {
         boolean reads = may(caller, Endpoint.Scope.READ);
         Optional<Packed<S>> opened = kind.opener().open(new Packed.Caller(caller.tenant(), reads), commands);
         if (opened.isEmpty()) {
@@ -120,7 +121,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
         } else {
             // take() has charged for the first command.
             caller.quota().owe(Math.max(0, packed.count() - 1));
-            service.callPacked(feature, packed, () -> answer.attempt(() -> answer.accept(packed.results())));
+            service.callPacked(feature, packed, hasLeft, () -> answer.attempt(() -> answer.accept(packed.results())));
         }
         return true;
     }

@@ -204,8 +204,8 @@ final class Session implements FrameSplitter.Receiver {
             return breach;
         }
         Pending pending = pending(header, cost);
-        boolean isWellFormed =
-                handler.serve(caller, ByteBufUtil.getBytes(payload), results -> answer(results, pending));
+        boolean isWellFormed = handler.serve(
+                caller, ByteBufUtil.getBytes(payload), line::hasEnded, results -> answer(results, pending));
         return isWellFormed ? Optional.empty() : malformed(header);
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.edge.cluster;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.listener.Address;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The connections of this node to all others.
@@ -67,7 +69,12 @@ public final class PeerNetwork implements PeerCalls {
 
     /** Starts listening and connecting; completes with the bound port. Call only once. */
     public Future<Integer> start() {
-        return vertx.deployVerticle(verticle).map(id -> {
+        return start(UnaryOperator.identity());
+    }
+
+    /** The same on the event loop that {@code host} chooses. */
+    public Future<Integer> start(UnaryOperator<Deployable> host) {
+        return vertx.deployVerticle(host.apply(verticle)).map(id -> {
             deployed = Optional.of(id);
             return verticle.port();
         });

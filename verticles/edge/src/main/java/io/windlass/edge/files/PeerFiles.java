@@ -1,8 +1,10 @@
 package io.windlass.edge.files;
 
+import io.vertx.core.Future;
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.disk.FileView;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.edge.store.Daemons;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,6 +26,10 @@ public final class PeerFiles implements FileCalls {
     private static final long IDLE_MINUTES = 30;
     private static final int OPEN_MAX = 2_048;
 
+    /** A caller that times out asks again, while its first request still waits. */
+    static final int WAITING_MAX = 65_536;
+
+    private final TaskLimit requests = new TaskLimit(WAITING_MAX);
     private final PeerCalls calls;
     private final List<String> others;
     private final FileView local;
@@ -48,7 +55,7 @@ public final class PeerFiles implements FileCalls {
 
     /** Begins to answer. */
     public void start() {
-        calls.serve((node, request, onAnswer) -> thread.execute(() -> onAnswer.accept(answer(request))));
+        calls.serve((node, request, onAnswer) -> queue(request).onSuccess(onAnswer::accept));
         var unused = thread.scheduleWithFixedDelay(this::sweep, IDLE_MINUTES, IDLE_MINUTES, TimeUnit.MINUTES);
     }
 
@@ -68,6 +75,16 @@ public final class PeerFiles implements FileCalls {
                         thread.isShutdown() ? "the node is stopping" : "node " + node + " does not answer"));
     }
 
+    private Future<byte[]> queue(byte[] request) {
+        return requests.tryStart(() -> Future.<byte[]>fromCompletionStage(
+                        CompletableFuture.supplyAsync(() -> answer(request), thread)))
+                .orElseGet(() -> Future.succeededFuture(failure("too many requests wait for its disk")));
+    }
+
+    private static byte[] failure(String reason) {
+        return new Sink(256).u8(FileRequest.FAILED).text(reason).toBytes();
+    }
+
     private byte[] answer(byte[] request) {
         isIdle = false;
         try {
@@ -77,7 +94,7 @@ public final class PeerFiles implements FileCalls {
         } catch (NoSuchFileException missing) {
             return new byte[] {FileRequest.MISSING};
         } catch (IOException | RuntimeException e) {
-            return new Sink(256).u8(FileRequest.FAILED).text(e.toString()).toBytes();
+            return failure(e.toString());
         }
     }
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.BodyReservation;
 import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.PathTrie;
@@ -15,11 +16,13 @@ import io.windlass.edge.http.pages.NodeStatus;
 import io.windlass.edge.http.push.Conversations;
 import io.windlass.edge.http.socket.StreamHandler;
 import io.windlass.edge.listener.Certificates;
+import io.windlass.edge.overload.AdaptiveLimit;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A server for HTTP/1.1 on one event loop; instances with the same settings share the port.
@@ -71,12 +74,19 @@ public final class HttpVerticle extends VerticleBase {
         features.forEach(feature -> ofFeatures.add(feature, handlers));
         RequestRouter router = new RequestRouter(vertx, handlers, shared, service, settings.origins());
         new NodePages(vertx, status, shared, features).addTo(router, connections);
-        new DocsPages(vertx, status, features, shared.more()).addTo(router);
-        router.add("GET", "/v1/stream", new StreamHandler(handlers, shared.callers(), settings.stream(), connections));
+        new DocsPages(status, features, shared.more()).addTo(router);
+        router.add(
+                "GET",
+                "/v1/stream",
+                new StreamHandler(handlers, shared.callers(), settings.stream(), connections, new AtomicInteger()));
         shared.more().forEach(one -> router.add(one.path().method(), one.path().path(), one.handler()));
         vertx.setPeriodic(connections.lookMillis(), turn -> connections.look(System.nanoTime()));
+        AdaptiveLimit bodies = new AdaptiveLimit(System::nanoTime);
         return vertx.createHttpServer(settings.options())
-                .connectionHandler(connections::opened)
+                .connectionHandler(connection -> {
+                    BodyReservation.limit(connection, bodies);
+                    connections.opened(connection);
+                })
                 .requestHandler(request -> {
                     long startNanos = System.nanoTime();
                     connections.asked(request, startNanos);

@@ -18,13 +18,17 @@ final class CallQueue {
     private static final int CALLS_MAX = 1_024;
     private static final int BYTES_MAX = 2 << 20;
 
+    /** Requests that are served together are answered together, so the first must not wait for too many. */
+    private static final int TOGETHER_MAX = 64;
+
     private final Consumer<List<WireCall>> server;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int bytes;
+    private int unchargedBytes;
     private int running;
     private boolean isServing;
 
-    private record Waiting(WireCall call, int bytes) {
+    private record Waiting(WireCall call, int bytes, int unchargedBytes) {
         boolean isProduce() {
             return call.key() == ApiKeys.PRODUCE;
         }
@@ -34,14 +38,25 @@ final class CallQueue {
         this.server = server;
     }
 
-    void add(WireCall call, int size) {
-        waiting.add(new Waiting(call, size));
+    /** {@code charged} of the bytes were reserved while the request arrived. */
+    void add(WireCall call, int size, int charged) {
+        waiting.add(new Waiting(call, size, size - charged));
         bytes += size;
+        unchargedBytes += size - charged;
+    }
+
+    /** The bytes of the waiting requests that have no reservation. */
+    int unchargedBytes() {
+        return unchargedBytes;
     }
 
     /** Records that one of the running calls has been answered. */
     void answered() {
         running--;
+    }
+
+    boolean isIdle() {
+        return running == 0 && waiting.isEmpty();
     }
 
     /** Whether the connection has to stop reading. */
@@ -72,8 +87,12 @@ final class CallQueue {
         do {
             last = waiting.remove();
             bytes -= last.bytes;
+            unchargedBytes -= last.unchargedBytes;
             calls.add(last.call);
-        } while (last.isProduce() && !waiting.isEmpty() && waiting.element().isProduce());
+        } while (last.isProduce()
+                && !waiting.isEmpty()
+                && waiting.element().isProduce()
+                && calls.size() < TOGETHER_MAX);
         return calls;
     }
 }

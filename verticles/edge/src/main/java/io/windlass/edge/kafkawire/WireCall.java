@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -64,6 +65,10 @@ final class WireCall {
 
     ApiKeys key() {
         return header.apiKey();
+    }
+
+    boolean expectsAnswer() {
+        return !(request.data() instanceof ProduceRequestData produce && produce.acks() == 0);
     }
 
     short version() {

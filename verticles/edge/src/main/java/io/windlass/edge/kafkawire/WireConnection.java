@@ -6,11 +6,12 @@ import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.listener.SlowClients;
 import io.windlass.edge.listener.UnreadReplies;
+import io.windlass.edge.overload.RequestBacklog;
+import io.windlass.edge.overload.Shed;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.SchemaException;
 import org.apache.kafka.common.utils.Utils;
@@ -34,6 +35,7 @@ final class WireConnection implements ClientPort.Client {
     private final FrameBuffer frames = new FrameBuffer();
     private final UnreadReplies unread;
     private final CallQueue calls;
+    private final RequestBacklog backlog;
     private boolean isPaused;
     private int room;
     private int seenBytes;
@@ -44,6 +46,7 @@ final class WireConnection implements ClientPort.Client {
         this.shared = shared;
         this.apis = apis;
         this.calls = new CallQueue(this::serve);
+        this.backlog = new RequestBacklog(shared.room());
         this.unread = new UnreadReplies(shared.replies());
         this.session = new WireSession(
                 shared.callers(),
@@ -126,6 +129,7 @@ final class WireConnection implements ClientPort.Client {
         int more = frames.heldBytes() - room;
         if (more > 0) {
             if (!shared.room().tryAcquire(more)) {
+                Shed.BODIES.add();
                 throw Errors.INVALID_REQUEST.exception("too many large requests at a time");
             }
             room += more;
@@ -153,12 +157,12 @@ final class WireConnection implements ClientPort.Client {
             flow();
         });
         room = 0;
-        calls.add(call, frame.capacity());
+        calls.add(call, frame.capacity(), held);
     }
 
     /** A producer with {@code acks=0} may close before its last batches are served. */
     private void serve(List<WireCall> next) {
-        if (session.hasEnded() || (session.isClosed() && next.get(0).key() != ApiKeys.PRODUCE)) {
+        if (session.hasEnded() || (session.isClosed() && next.stream().allMatch(WireCall::expectsAnswer))) {
             next.forEach(WireCall::end);
         } else {
             apis.serve(next);
@@ -187,7 +191,8 @@ final class WireConnection implements ClientPort.Client {
             socket.close();
         }
         calls.serve(() -> session.isClosed() || !unread.isFull());
-        boolean isFull = calls.isFull() || unread.isFull();
+        backlog.set(calls.unchargedBytes());
+        boolean isFull = calls.isFull() || (!calls.isIdle() && backlog.isTight()) || unread.isFull();
         if (isFull && !isPaused) {
             isPaused = true;
             setReading(false);

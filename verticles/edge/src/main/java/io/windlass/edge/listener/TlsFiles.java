@@ -62,6 +62,6 @@ public record TlsFiles(String certificate, String key) {
         options.setSsl(true)
                 .setKeyCertOptions(pair())
                 .setEnabledSecureTransportProtocols(PROTOCOLS)
-                .setSslEngineOptions(AdmittedHandshake.options(AdmittedHandshake.QUEUE));
+                .setSslEngineOptions(AdmittedHandshake.options());
     }
 }

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
@@ -100,11 +101,12 @@ public final class TrailStore implements Trails {
         // Must precede the first write, which changes the file's modification time.
         worker.executeBlocking(() -> files.missingSince(clock.epochNanos())).onSuccess(catchUp::begin);
         peers.open(catchUp, (thing, step) -> add(new Added(thing, step)));
+        TaskLimit writes = TaskLimit.ofTimer();
         timers.add(vertx.setPeriodic(WRITE_MILLIS, timer -> {
             waitingMax = room.waitingBytes() / STEP_BYTES;
             catchUp.turn();
             if (waitingCount.get() > 0) {
-                run(() -> null);
+                writes.tryStart(() -> run(() -> null));
             }
         }));
         // A separate timer, so that files expire even if no steps arrive.

@@ -19,6 +19,12 @@ public enum Shed {
     HANDSHAKES("TLS handshakes", "let clients keep their connections open, or end TLS at a proxy"),
     /** A request whose large body has not been parsed. */
     BODIES("large requests", "send fewer batches at once, give clients a longer timeout, or add processors"),
+    /** A report, a read of history or a request to metrics that has not begun. */
+    QUERIES("queries", "send fewer reports and queries at once, give clients a longer timeout, or add nodes"),
+
+    /** A command or a batch for a group whose queue is full. */
+    COMMANDS("commands", "keep fewer commands in flight, obey Retry-After, or add partitions and nodes"),
+
     /** A large answer, or the start of a download, while unread answers fill their memory. */
     REPLIES("large answers", "find the clients that do not read, or raise replies in memory.parts"),
     /** A WebSocket, an event stream or a download of a user who has too many. */
@@ -47,6 +53,11 @@ public enum Shed {
                     .tag("work", shed.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
+    }
+
+    /** The count since the process started. */
+    public long sum() {
+        return count.sum();
     }
 
     /** Counts one piece of work. */

@@ -3,8 +3,10 @@ package io.windlass.edge.overload;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +41,7 @@ public final class WorkQueue {
     private final LongSupplier clock;
     private final FairQueue<Waiting> admitted = new FairQueue<>(WAITING_MAX);
 
-    /** Has one step of each connection at most. */
+    /** Has one step of each connection, and work whose body stays charged. */
     private final Queue<Runnable> begun = new ArrayDeque<>();
 
     private int idleThreads;
@@ -77,11 +80,18 @@ public final class WorkQueue {
      */
     public void admit(Channel client, Object owner, Runnable work, Runnable onShed) {
         if (client.isActive()) {
-            new Waiting(client, owner, work, onShed).enter();
+            new Waiting(client.eventLoop(), Optional.of(client.closeFuture()), () -> false, owner, work, onShed)
+                    .enter();
         } else {
             kind.add();
             onShed.run();
         }
+    }
+
+    /** The same for work without a connection. It keeps its place until its turn, when {@code hasLeft} is asked. */
+    public void admit(BooleanSupplier hasLeft, Object owner, Runnable work, Runnable onShed) {
+        EventLoop loop = ContextInternal.current().nettyEventLoop();
+        new Waiting(loop, Optional.empty(), hasLeft, owner, work, onShed).enter();
     }
 
     /** Runs a further step of work that has begun. Any thread. */
@@ -101,9 +111,9 @@ public final class WorkQueue {
         }
     }
 
-    private void shed(Waiting work) {
+    private synchronized void shed(Waiting work) {
         newestFirstUntilNanos = clock.getAsLong() + NEWEST_FIRST_NANOS;
-        work.client.eventLoop().execute(work::refuse);
+        work.loop.execute(work::refuse);
     }
 
     private boolean isNewestFirst() {
@@ -145,34 +155,50 @@ public final class WorkQueue {
 
     /** New work, until it runs or is shed. */
     private final class Waiting implements Runnable, ChannelFutureListener {
-        private final Channel client;
+        private final EventLoop loop;
+        private final Optional<ChannelFuture> closed;
+        private final BooleanSupplier hasLeft;
         private final Object owner;
         private final Runnable work;
         private final Runnable onShed;
         private final ScheduledFuture<?> deadline;
 
-        Waiting(Channel client, Object owner, Runnable work, Runnable onShed) {
-            this.client = client;
+        Waiting(
+                EventLoop loop,
+                Optional<ChannelFuture> closed,
+                BooleanSupplier hasLeft,
+                Object owner,
+                Runnable work,
+                Runnable onShed) {
+            this.loop = loop;
+            this.closed = closed;
+            this.hasLeft = hasLeft;
             this.owner = owner;
             this.work = work;
             this.onShed = onShed;
-            this.deadline = client.eventLoop().schedule(() -> withdraw(this), patience.toNanos(), TimeUnit.NANOSECONDS);
+            this.deadline = loop.schedule(() -> withdraw(this), patience.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         void enter() {
-            var unused = client.closeFuture().addListener(this);
+            closed.ifPresent(future -> {
+                var unused = future.addListener(this);
+            });
             add(this);
         }
 
         @Override
-        public void operationComplete(ChannelFuture closed) {
+        public void operationComplete(ChannelFuture gone) {
             withdraw(this);
         }
 
         @Override
         public void run() {
-            leave();
-            work.run();
+            if (hasLeft.getAsBoolean()) {
+                shed(this);
+            } else {
+                leave();
+                work.run();
+            }
         }
 
         void refuse() {
@@ -183,7 +209,9 @@ public final class WorkQueue {
 
         private void leave() {
             deadline.cancel(false);
-            var unused = client.closeFuture().removeListener(this);
+            closed.ifPresent(future -> {
+                var unused = future.removeListener(this);
+            });
         }
     }
 }

@@ -36,6 +36,10 @@ final class RespRun<S> {
         this.onReplies = onReplies;
     }
 
+    Scope scope() {
+        return scope;
+    }
+
     /** Whether all requests have their replies. */
     boolean isDone() {
         return requests.isEmpty();

@@ -30,6 +30,10 @@ import java.util.TreeMap;
  */
 final class RespSession implements RespParser.Receiver {
     private static final int RUN_MAX = 1_024;
+
+    /** The objects of a request of a few words. */
+    private static final int REQUEST_BYTES = 200;
+
     private static final String OVER_RATE = "TRYAGAIN the rate of the key is exceeded";
 
     private final Map<String, RespDesk<?>> desks;
@@ -48,6 +52,7 @@ final class RespSession implements RespParser.Receiver {
     /** Whether a call to the service is in flight. */
     private boolean isBusy;
 
+    private boolean hasEnded;
     private long askedNanos;
     private long waitingBytes;
 
@@ -58,6 +63,9 @@ final class RespSession implements RespParser.Receiver {
 
         /** Whether serving must pause because the client has too many unread replies. */
         boolean isFull();
+
+        /** Called when fewer requests may be waiting. */
+        void served();
 
         /** Closes the connection. */
         void quit();
@@ -98,6 +106,11 @@ final class RespSession implements RespParser.Receiver {
         return transaction.bytes();
     }
 
+    /** The approximate memory of the waiting requests. */
+    long waitingMemory() {
+        return waitingBytes + (long) waiting.size() * REQUEST_BYTES;
+    }
+
     /** The wire size of the waiting requests. */
     long waitingBytes() {
         return waitingBytes;
@@ -126,8 +139,11 @@ final class RespSession implements RespParser.Receiver {
         }
         replies.send();
         if (ownCommands.hasQuit()) {
+            waiting.clear();
+            waitingBytes = 0;
             line.quit();
         }
+        line.served();
     }
 
     private void serveNext() {
@@ -213,12 +229,11 @@ final class RespSession implements RespParser.Receiver {
         return !isBusy && !isIdle() && !ownCommands.hasQuit() && !line.isFull();
     }
 
-    /** Discards all pending work. */
+    /** The client has left. Its writes still run, since it may never have wanted their replies; its reads do not. */
     void end() {
-        waiting.clear();
-        waitingBytes = 0;
-        transaction.end();
-        run = Optional.empty();
+        hasEnded = true;
+        run = run.filter(one -> one.scope() != Scope.READ);
+        serve();
     }
 
     private <S> void begin(RespDesk<S> desk) {
@@ -231,6 +246,9 @@ final class RespSession implements RespParser.Receiver {
             return;
         }
         List<RespRequest> requests = take(desk, scope);
+        if (hasEnded && scope == Scope.READ) {
+            return;
+        }
         if (!isWithinRate(requests.size())) {
             requests.forEach(one -> replies.addError(OVER_RATE));
             return;

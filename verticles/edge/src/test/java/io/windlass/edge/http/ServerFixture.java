@@ -27,6 +27,8 @@ import io.windlass.kernel.ports.MemoryPool;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
 
 /** A server on one event loop that serves counters, with its log. */
@@ -60,6 +62,11 @@ public final class ServerFixture implements AutoCloseable {
     static final class Status implements NodeStatus {
         volatile Optional<Unavailable> trouble = Optional.empty();
 
+        /** The console's files and rebalances wait for it. */
+        volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+
+        final AtomicInteger arrivals = new AtomicInteger();
+
         @Override
         public String version() {
             return "test";
@@ -91,7 +98,9 @@ public final class ServerFixture implements AutoCloseable {
 
                 @Override
                 public Future<Answer> rebalance(boolean isDryRun) {
-                    return Future.succeededFuture(Answer.done(out -> out.flag("dry", isDryRun)));
+                    arrivals.incrementAndGet();
+                    return Future.fromCompletionStage(gate, Vertx.currentContext())
+                            .map(Answer.done(out -> out.flag("dry", isDryRun)));
                 }
 
                 @Override
@@ -114,6 +123,8 @@ public final class ServerFixture implements AutoCloseable {
 
         @Override
         public Optional<Asset> console(List<String> path) {
+            arrivals.incrementAndGet();
+            gate.join();
             return Optional.of(new Asset("text/html; charset=utf-8", Buffer.buffer("a page")));
         }
 
@@ -140,6 +151,11 @@ public final class ServerFixture implements AutoCloseable {
     /** The memory that bodies have taken. */
     long bodyBytes() {
         return shared.bodies().used();
+    }
+
+    /** Takes all the memory for bodies that the counters may use. */
+    void fillBodies() {
+        shared.bodies(feature).acquire(shared.bodies(feature).free());
     }
 
     int port() {

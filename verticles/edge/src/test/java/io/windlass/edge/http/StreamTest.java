@@ -119,6 +119,35 @@ class StreamTest {
     }
 
     @Test
+    void aSocketHasFewRequestsInFlightWhileTheOthersOfItsLoopHaveMany() throws Exception {
+        int max = StreamLimits.USUAL.requests();
+        int full = 32;
+        List<CompletableFuture<Void>> gates = new ArrayList<>();
+        List<Client> clients = new ArrayList<>();
+        for (int socket = 0; socket <= full; socket++) {
+            clients.add(new Client());
+            for (int i = 0; i < max; i++) {
+                gates.add(server.service.holdNext());
+                clients.get(socket).send(put(Integer.toString(i), "{}"));
+            }
+            int unread = socket < full ? 0 : max - 16;
+            Await.until(() -> server.service.gates() == unread);
+        }
+        try (RawClient other = server.connect()) {
+            other.get("/health/live").read();
+        }
+        assertEquals(max - 16, server.service.gates());
+
+        gates.forEach(gate -> gate.complete(null));
+        for (Client client : clients) {
+            for (int i = 0; i < max; i++) {
+                assertTrue(client.receive().contains("\"op\":\"reply\""));
+            }
+            client.close();
+        }
+    }
+
+    @Test
     void whatIsNoTextInUtf8ClosesTheSocket() throws Exception {
         assertEquals(1003, raw(0x82, new byte[] {1}));
         assertEquals(1007, raw(0x81, new byte[] {'"', (byte) 0xff, '"'}));

@@ -39,7 +39,7 @@ class CallQueueTest {
 
     /** The queue looks at the header only. */
     private void arrive(ApiKeys key) {
-        queue.add(new WireCall(null, new RequestHeader(key, (short) 4, "test", 1), null, answer -> {}), 1 << 20);
+        queue.add(new WireCall(null, new RequestHeader(key, (short) 4, "test", 1), null, answer -> {}), 1 << 20, 0);
         queue.serve(() -> true);
     }
 }

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.handler.ssl.SslProvider;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServerOptions;
 import io.windlass.base.client.Await;
 import io.windlass.edge.overload.Shed;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.edge.overload.WorkQueue;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,12 +27,20 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass
+@EnumSource(names = {"JDK", "OPENSSL"})
 class AdmittedHandshakeTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final int HANDSHAKE_RECORD = 22;
+
+    @Parameter
+    private SslProvider provider;
 
     @TempDir
     private Path directory;
@@ -38,6 +48,7 @@ class AdmittedHandshakeTest {
     private final Vertx vertx = Vertx.vertx();
     private final CompletableFuture<Void> busy = new CompletableFuture<>();
     private TestCertificate certificate;
+    private TaskLimit unfinished = new TaskLimit(100);
     private WorkQueue queue;
     private int port;
 
@@ -92,12 +103,25 @@ class AdmittedHandshakeTest {
         assertTrue(certificate.isShownAt(port));
     }
 
+    @Test
+    void onlySoManyHandshakesAreUnfinished() throws Exception {
+        unfinished = new TaskLimit(1);
+        start(LONG);
+
+        try (Socket stalled = sayHello()) {
+            assertEquals(HANDSHAKE_RECORD, stalled.getInputStream().read());
+            assertFalse(certificate.isShownAt(port));
+        }
+        Await.until(() -> certificate.isShownAt(port));
+    }
+
     private void start(Duration patience) throws Exception {
         certificate = TestCertificate.make(directory, "node").write(Instant.EPOCH);
         queue = new WorkQueue("handshakes", 1, patience, Shed.HANDSHAKES);
         NetServerOptions options = new NetServerOptions().setSslHandshakeTimeout(LONG.toSeconds());
         certificate.files().secure(options);
-        port = vertx.createNetServer(options.setSslEngineOptions(AdmittedHandshake.options(queue)))
+        port = vertx.createNetServer(
+                        options.setSslEngineOptions(AdmittedHandshake.options(queue, unfinished, provider)))
                 .connectHandler(socket -> socket.handler(socket::write))
                 .listen(0, "127.0.0.1")
                 .await()

@@ -3,6 +3,7 @@ package io.windlass.edge.resp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -21,12 +22,27 @@ import java.util.Deque;
 final class HeldSocket {
     private final Deque<ByteBuf> pending = new ArrayDeque<>();
     private Handler<Object> receiver = message -> {};
-    private boolean isPaused;
     private boolean isHanding;
     private int written;
-    private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelDuplexHandler());
+    private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Deque<Promise<Void>> unread = new ArrayDeque<>();
     private boolean isReading = true;
+
+    HeldSocket() {
+        channel.pipeline().addLast(new ChannelDuplexHandler() {
+            @Override
+            public void read(ChannelHandlerContext context) {
+                handOver();
+            }
+        });
+    }
+
+    /** The client closes the socket, which delivers all its bytes, also during a pause. */
+    void leave() {
+        while (!pending.isEmpty()) {
+            receiver.handle(pending.remove());
+        }
+    }
 
     /** As a connection sees it. */
     NetSocketInternal socket() {
@@ -68,11 +84,6 @@ final class HeldSocket {
     private Object call(Object socket, String name, Object... arguments) {
         switch (name) {
             case "messageHandler" -> receiver = (Handler<Object>) arguments[0];
-            case "pause" -> isPaused = true;
-            case "resume" -> {
-                isPaused = false;
-                handOver();
-            }
             case "writeMessage" -> {
                 ByteBuf bytes = (ByteBuf) arguments[0];
                 String text = bytes.toString(StandardCharsets.ISO_8859_1);
@@ -84,6 +95,9 @@ final class HeldSocket {
                 Promise<Void> read = Promise.promise();
                 unread.add(read);
                 return read.future();
+            }
+            case "close" -> {
+                return Future.succeededFuture();
             }
             case "remoteAddress" -> {
                 return SocketAddress.inetSocketAddress(1, "127.0.0.1");
@@ -101,7 +115,7 @@ final class HeldSocket {
             return;
         }
         isHanding = true;
-        while (!isPaused && !pending.isEmpty()) {
+        while (channel.config().isAutoRead() && !pending.isEmpty()) {
             receiver.handle(pending.remove());
         }
         isHanding = false;

@@ -30,11 +30,12 @@ class RespConnectionTest {
     private final HeldRuns runs = new HeldRuns();
     private final HeldSocket client = new HeldSocket();
     private final ReplyRoom room = new ReplyRoom(new MemoryPool("replies", 1 << 20), UNREAD_MAX);
+    private final MemoryPool requests = new MemoryPool("requests", 64 << 20);
     private final SharedResp shared = SharedResp.of(
             new SimpleMeterRegistry(),
             new Callers(List.of(), () -> Quota.UNLIMITED),
             new OpenConnections(),
-            new MemoryPool("requests", 1 << 20),
+            requests,
             room);
 
     @Test
@@ -88,6 +89,76 @@ class RespConnectionTest {
         assertTrue(client.isCut());
         connection.closed();
         assertEquals(0, room.pool().used());
+    }
+
+    @Test
+    void theWritesOfAClientThatHasLeftRunAndStayChargedButItsReadsDoNot() {
+        RespConnection connection = open();
+        client.come("NOTE a\r\n");
+        client.come("LOOK a\r\nNOTE b\r\nNOTE c\r\nLOOK b\r\nNOTE incomplete");
+
+        connection.closed();
+
+        assertTrue(requests.used() > 0);
+        serve(0);
+        assertEquals(List.of("change 1", "change 2"), runs.runs());
+        assertEquals(0, requests.used());
+    }
+
+    @Test
+    void aNodeThatIsShortOfMemoryServesALongPipelineInSmallParts() {
+        long others = requests.limit() / 2;
+        requests.acquire(others);
+        open();
+        String pipeline = "NOTE a\r\n".repeat(8 * RUN);
+
+        client.come(pipeline);
+
+        assertTrue(requests.used() - others < 3L * pipeline.length(), () -> requests.used() + " bytes");
+        serve(0);
+        assertEquals(2 * 8 * RUN, client.written());
+        assertEquals(others, requests.used());
+    }
+
+    @Test
+    void aNodeThatIsShortOfMemoryTakesLittleOfWhatALeavingClientHasQueued() {
+        long others = requests.limit() / 2;
+        requests.acquire(others);
+        RespConnection connection = open();
+        for (int read = 0; read < 100; read++) {
+            client.come("NOTE a\r\n".repeat(8 * RUN));
+        }
+
+        client.leave();
+        connection.closed();
+
+        assertTrue(requests.used() - others < 1 << 20, () -> requests.used() + " bytes");
+        serve(0);
+        assertEquals(others, requests.used());
+    }
+
+    @Test
+    void aNodeWithoutMemoryRunsOnlyWhatItHadParsedWhenTheClientLeft() {
+        requests.acquire(requests.limit());
+        RespConnection connection = open();
+        client.come("NOTE a\r\n".repeat(8 * RUN));
+
+        connection.closed();
+
+        assertEquals(2, serve(0));
+        assertEquals(requests.limit(), requests.used());
+    }
+
+    @Test
+    void aProtocolErrorComesAfterTheRepliesToTheRequestsBeforeIt() {
+        open();
+
+        client.come("NOTE a\r\n*x\r\nNOTE b\r\n");
+
+        assertEquals(0, client.written());
+        serve(0);
+        assertEquals(List.of("change 1"), runs.runs());
+        assertEquals(3, client.written());
     }
 
     private RespConnection open() {

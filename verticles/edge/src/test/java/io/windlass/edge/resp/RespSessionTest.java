@@ -179,6 +179,9 @@ class RespSessionTest implements RespSession.Line {
     }
 
     @Override
+    public void served() {}
+
+    @Override
     public void quit() {
         said.append("(end)");
     }

@@ -169,10 +169,11 @@ final class Inbox {
     }
 
     /** Queues all items that {@code batch} adds, or none. So the bounds may be passed by one batch. */
-    void addWhole(int batchBytes, Runnable batch) {
+    void addWhole(int batchBytes, boolean isUrgent, Runnable batch) {
         isInBatch = true;
         postponed = new PostponedItems();
-        isBatchRefused = !reserve.admits(batchBytes, isFull());
+        isBatchRefused =
+                !(isUrgent && reserve.admitsUrgent(batchBytes, bytes)) && !reserve.admits(batchBytes, isFull());
         try {
             batch.run();
         } finally {

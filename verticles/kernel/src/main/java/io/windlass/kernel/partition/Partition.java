@@ -126,8 +126,8 @@ public final class Partition implements Consensus.Listener {
     }
 
     /** Runs {@code batch}, which submits commands of about {@code bytes}. A full inbox refuses all of them or none. */
-    public void submitWhole(int bytes, Runnable batch) {
-        inbox.addWhole(bytes, batch);
+    public void submitWhole(int bytes, boolean isUrgent, Runnable batch) {
+        inbox.addWhole(bytes, isUrgent, batch);
     }
 
     /** Decides queued commands while more frames may be in flight. */

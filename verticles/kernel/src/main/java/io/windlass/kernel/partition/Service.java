@@ -12,6 +12,7 @@ import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.LoggedEvents;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -59,6 +60,12 @@ public interface Service extends Published {
      *     result
      */
     <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone);
+
+    /** The same for commands that are refused if their client has left when their turn comes. */
+    default <S> void callPacked(
+            Feature<S> feature, PackedCommands<S> packed, BooleanSupplier hasLeft, Runnable onDone) {
+        callPacked(feature, packed, onDone);
+    }
 
     /**
      * Asks a partition.

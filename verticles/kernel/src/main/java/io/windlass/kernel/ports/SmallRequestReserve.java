@@ -10,12 +10,12 @@ public final class SmallRequestReserve {
     private static final int SMALL_BYTES = 64 << 10;
     private static final int SMALL_COMMANDS = 128;
 
-    private final long reserve;
+    private final long limit;
     private final int smallMax;
     private final AtomicLong left = new AtomicLong();
 
     private SmallRequestReserve(long limit, int smallMax) {
-        this.reserve = limit / 8;
+        this.limit = limit;
         this.smallMax = smallMax;
     }
 
@@ -29,18 +29,22 @@ public final class SmallRequestReserve {
         return new SmallRequestReserve(limit, SMALL_COMMANDS);
     }
 
-    /** Whether small requests have used it up. */
-    public boolean isEmpty() {
-        return left.get() <= 0;
+    public boolean isSmall(int size) {
+        return size <= smallMax;
+    }
+
+    /** Whether a small and urgent request enters a queue that holds {@code used}: up to twice the limit. */
+    public boolean admitsUrgent(int size, long used) {
+        return isSmall(size) && used / 2 < limit;
     }
 
     /** Whether a request of this size enters the queue. */
     public boolean admits(int size, boolean isQueueFull) {
-        if (size <= smallMax) {
+        if (isSmall(size)) {
             return !isQueueFull || left.addAndGet(-Math.max(size, 1)) >= 0;
         }
         if (!isQueueFull) {
-            left.set(reserve);
+            left.set(limit / 8);
         }
         return !isQueueFull;
     }

@@ -211,7 +211,7 @@ public final class RaftConsensus implements Consensus {
         Founding begin = new Founding(
                 member, settings, world.link(), tasks, founders -> orFail(() -> founded(store, running, founders)));
         founding = Optional.of(begin);
-        world.link().open((node, bytes) -> tasks.enter(() -> orFail(() -> received(bytes))));
+        world.link().open(new InboundMessages(tasks::enter, bytes -> orFail(() -> received(bytes))));
         if (record.isFounded()) {
             begin.founded(record.founders());
             take(running);

@@ -33,6 +33,14 @@ public interface Command<S> {
         return this instanceof FreesSpace;
     }
 
+    /**
+     * Whether the command stops harm or keeps work alive, as a revocation, a freeze, an acknowledgement or a heartbeat
+     * does. Full queues keep a share for such commands.
+     */
+    default boolean isUrgent() {
+        return isFreeing();
+    }
+
     /** The tenant whose share of the memory has the rows that the command adds, if it names one. */
     default OptionalInt chargedTenant() {
         return OptionalInt.empty();

@@ -41,7 +41,6 @@ public final class ApiForwarder {
     private static final int TOO_LARGE = 422;
     private static final int HEAD_BYTES = 1_024;
     private static final int ANSWER_BYTES_MAX = 12 << 20;
-    private static final int WAITING_BYTES_MAX = 16 << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int PAUSE_MILLIS = 50;
     private static final int CATCH_UP_PAUSES = 200;
@@ -233,7 +232,7 @@ public final class ApiForwarder {
         Served served = calls.get(in.text());
         if (served != null) {
             served.pool
-                    .run(() -> served.call.answer(asked(in)), question.length, WAITING_BYTES_MAX)
+                    .run(node, question.length, () -> served.call.answer(asked(in)))
                     .onSuccess(answer -> send(answer, onAnswer));
         }
     }

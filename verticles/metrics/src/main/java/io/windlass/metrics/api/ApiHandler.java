@@ -127,15 +127,14 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
         RawParameters raw = RawParameters.of(request, bytes);
         shared.workers()
                 .run(
+                        request,
                         () -> call.answer(new ApiRequest(
                                 caller.tenant(),
                                 path,
                                 raw.parse(),
                                 bytes,
                                 Optional.empty(),
-                                request.response()::closed)),
-                        bytes.length,
-                        shared.bodies().limit())
+                                request.response()::closed)))
                 .onSuccess(answer -> send(request, caller, answer))
                 .onFailure(bug -> Responder.fail(request.response(), bug));
     }

@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.HttpExchanges;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.forward.ForwardQueue.Request;
@@ -35,6 +36,7 @@ final class ForwardSender {
     private static final int SPLITS_MAX = 500;
 
     final ForwardQueue queue;
+    final TaskLimit turns = TaskLimit.ofTimer();
     volatile RemoteWriteTarget to;
 
     private final Shared shared;

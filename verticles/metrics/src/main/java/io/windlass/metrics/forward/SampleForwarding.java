@@ -85,14 +85,14 @@ public final class SampleForwarding {
 
     private void turn() {
         for (ForwardSender sender : senders()) {
-            shared.workers()
+            sender.turns.tryStart(() -> shared.workers()
                     .executeBlocking(
                             () -> {
                                 sender.drain();
                                 sender.queue.force();
                                 return null;
                             },
-                            false);
+                            false));
         }
     }
 

@@ -3,6 +3,7 @@ package io.windlass.metrics.tsdb;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.windlass.edge.overload.TaskLimit;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,6 +31,7 @@ public final class StoreRun {
     private final Callable<Boolean> retention;
     private final WorkerExecutor writer;
     private final WorkerExecutor keeper;
+    private final TaskLimit writes = TaskLimit.ofTimer();
     private final AtomicBoolean isKeeping = new AtomicBoolean();
     private volatile boolean hasFailed;
     private volatile boolean isStopping;
@@ -59,7 +61,7 @@ public final class StoreRun {
         if (stores.room().isTight() && stores.room().refusal().isEmpty()) {
             keep();
         }
-        writer.executeBlocking(
+        writes.tryStart(() -> writer.executeBlocking(
                         () -> {
                             stores.write();
                             // Opens the node's own store, so that a failure is logged.
@@ -68,7 +70,7 @@ public final class StoreRun {
                             return null;
                         },
                         false)
-                .onFailure(this::failed);
+                .onFailure(this::failed));
     }
 
     private void keep() {

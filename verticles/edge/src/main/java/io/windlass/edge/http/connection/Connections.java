@@ -13,6 +13,7 @@ import io.windlass.edge.http.handler.Refusals;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.ConnectionBounds;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.listener.PausedInput;
 import io.windlass.edge.listener.SlowClients;
 import io.windlass.edge.overload.Shed;
 import io.windlass.edge.request.Problem;
@@ -110,6 +111,7 @@ public final class Connections {
     }
 
     public void opened(HttpConnection connection) {
+        PausedInput.releaseAtClose(HttpGate.channel(connection));
         connection.closeHandler(gone -> closed(connection));
         String address = connection.remoteAddress().hostAddress();
         states.put(connection, new State(address, System.nanoTime()));

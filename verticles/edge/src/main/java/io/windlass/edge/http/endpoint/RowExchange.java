@@ -1,5 +1,7 @@
 package io.windlass.edge.http.endpoint;
 
+import io.netty.channel.Channel;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -33,6 +35,8 @@ import java.util.Optional;
  * complete. Used on the connection's event loop.
  */
 final class RowExchange {
+    private static final long UNSENT_BYTES_MAX = 64 << 10;
+
     private static final CharSequence LAST_EVENT = HttpHeaders.createOptimized("Last-Event-ID");
 
     private final EndpointHandler<?> handler;
@@ -75,10 +79,13 @@ final class RowExchange {
             refuse(refusal.get());
             return;
         }
-        if (!HttpGate.channel(request.connection()).isActive()) {
+        Channel channel = HttpGate.channel(request.connection());
+        if (!channel.isActive()) {
             // A pipelined request hears of no close that came before its turn.
             return;
         }
+        // Else the kernel takes megabytes that a stalled client never reads. Other transports ignore the option.
+        channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
         response.exceptionHandler(trouble -> gone());
         response.closeHandler(closed -> gone());
         ListPages pages = new ListPages(

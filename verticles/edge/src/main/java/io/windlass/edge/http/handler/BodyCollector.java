@@ -1,6 +1,7 @@
 package io.windlass.edge.http.handler;
 
 import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -33,12 +34,15 @@ public final class BodyCollector implements Handler<Buffer> {
      */
     private static final int DRAIN_BYTES_MAX = 1024 * 1024;
 
+    private static final int BRAKE_MILLIS = 1_000;
+
     private final HttpServerRequest request;
     private final BodyLimit limit;
     private final Receiver receiver;
     private byte[] body = NOTHING;
     private int length;
     private Optional<Runnable> reservation = Optional.empty();
+    private boolean isComplete;
     private boolean isDraining;
     private boolean closesAtEnd;
     private int drainedBytes;
@@ -117,19 +121,28 @@ public final class BodyCollector implements Handler<Buffer> {
     private boolean tryReserve() {
         long announced = announcedBytes(request);
         int bytes = announced > 0 ? (int) announced : limit.bytesMax();
-        if (!limit.room().tryAcquire(bytes)) {
+        BodyReservation wanted = new BodyReservation(request, limit.room(), bytes);
+        reservation = wanted.tryHold(request);
+        if (reservation.isEmpty()) {
             Shed.BODIES.add();
-            refuse(Problem.of(new Unavailable(
+            Problem problem = Problem.of(new Unavailable(
                     Unavailable.Reason.OVERLOADED,
-                    "too many large requests: send the same one again;"
-                            + " if it lasts, "
-                            + limit.room().shortage())));
+                    "too many large requests: send the same one again; if it lasts, " + wanted.shortage()));
+            if (wanted.isLimited()) {
+                refuseLater(problem);
+            } else {
+                refuse(problem);
+            }
             return false;
         }
-        reservation = Optional.of(BodyReservation.of(request, limit.room(), bytes));
         // Keep the reservation until the response: the parsed request is about as large.
-        request.response().endHandler(answered -> releaseReservation());
-        request.response().closeHandler(gone -> releaseReservation());
+        Handler<Void> onEnd = any -> {
+            if (isComplete && reservation.isPresent() && request.response().closed()) {
+                wanted.abandoned();
+            }
+            releaseReservation();
+        };
+        request.response().endHandler(onEnd).closeHandler(onEnd);
         request.exceptionHandler(gone -> releaseReservation());
         body = Arrays.copyOf(body, Math.max(length, (int) announced));
         return true;
@@ -148,6 +161,7 @@ public final class BodyCollector implements Handler<Buffer> {
     }
 
     private void ended() {
+        isComplete = true;
         if (!isDraining) {
             Responder.attempt(
                     request.response(), () -> deliver(length == body.length ? body : Arrays.copyOf(body, length)));
@@ -168,6 +182,19 @@ public final class BodyCollector implements Handler<Buffer> {
         closesAtEnd = true;
         request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         refuse(Problem.ofLargeBody(limit.bytesMax()));
+    }
+
+    /** Discarding a large body costs half as much as serving it, so the connection's next one has to wait. */
+    private void refuseLater(Problem problem) {
+        isDraining = true;
+        body = NOTHING;
+        request.pause();
+        Vertx.currentContext().owner().setTimer(BRAKE_MILLIS, timer -> {
+            Responder.attempt(request.response(), () -> refuse(problem));
+            if (!request.isEnded()) {
+                request.resume();
+            }
+        });
     }
 
     /** Responds early and discards the rest of the body. */

@@ -63,9 +63,11 @@ public final class HeavyWork {
      * @param onShed runs instead of the work and of the future's handlers, if the client leaves or the wait is too long
      */
     public <T> Future<T> admit(HttpServerRequest request, int bytes, Callable<T> work, Runnable onShed) {
-        if (isLight(bytes)) {
-            return run(bytes, work);
-        }
+        return isLight(bytes) ? run(bytes, work) : admit(request, work, onShed);
+    }
+
+    /** The same for work that never runs on the loop. */
+    public <T> Future<T> admit(HttpServerRequest request, Callable<T> work, Runnable onShed) {
         Runnable release = BodyReservation.retain(request);
         ContextInternal loop = (ContextInternal) vertx.getOrCreateContext();
         Promise<T> done = loop.promise();
@@ -83,6 +85,14 @@ public final class HeavyWork {
         }
         // The next step retains the body before this one lets it go.
         return done.future().andThen(ended -> loop.runOnContext(later -> release.run()));
+    }
+
+    /** Admits work for another node, which tells nobody when it leaves. */
+    public <T> Future<T> admit(String node, Callable<T> work, Runnable onShed) {
+        ContextInternal loop = (ContextInternal) vertx.getOrCreateContext();
+        Promise<T> done = loop.promise();
+        queue.admit(() -> false, node, task(loop, work, done), () -> loop.dispatch(onShed));
+        return done.future();
     }
 
     /** Runs {@code work} inline if {@code bytes} is small, else on a worker; completes on the calling loop. */

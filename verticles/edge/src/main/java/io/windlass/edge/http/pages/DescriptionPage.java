@@ -1,13 +1,10 @@
 package io.windlass.edge.http.pages;
 
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
-import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.openapi.DescribedPath;
 import io.windlass.edge.http.openapi.OpenApi;
 import io.windlass.kernel.feature.Feature;
@@ -19,11 +16,10 @@ import java.util.Optional;
  * block an event loop and many nodes never need it. Used on one event loop.
  */
 final class DescriptionPage implements HttpHandler {
-    private final Vertx vertx;
     private final String version;
     private final List<Feature<?>> features;
     private final List<DescribedHandler> more;
-    private Optional<Future<Asset>> document = Optional.empty();
+    private Optional<Asset> document = Optional.empty();
 
     /**
      * Describes everything that the node serves.
@@ -31,8 +27,7 @@ final class DescriptionPage implements HttpHandler {
      * @param version the software version
      * @param more handlers in addition to the feature and built-in ones
      */
-    DescriptionPage(Vertx vertx, String version, List<Feature<?>> features, List<DescribedHandler> more) {
-        this.vertx = vertx;
+    DescriptionPage(String version, List<Feature<?>> features, List<DescribedHandler> more) {
         this.version = version;
         this.features = features;
         this.more = more;
@@ -40,10 +35,14 @@ final class DescriptionPage implements HttpHandler {
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
+        PageWork.FILES.serve(request, this::document, made -> made.send(request));
+    }
+
+    private synchronized Asset document() {
         if (document.isEmpty()) {
-            document = Optional.of(vertx.executeBlocking(this::make, false));
+            document = Optional.of(make());
         }
-        document.get().onSuccess(made -> made.send(request)).onFailure(bug -> Responder.fail(request.response(), bug));
+        return document.get();
     }
 
     private Asset make() {

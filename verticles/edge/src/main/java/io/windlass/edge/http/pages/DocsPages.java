@@ -1,8 +1,8 @@
 package io.windlass.edge.http.pages;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
@@ -47,7 +47,6 @@ public final class DocsPages {
     static final String ASK_AGAIN = "no-cache";
     private static final Problem NO_PAGE = Problem.of(ProblemKind.NOT_FOUND, "the manual has no such page: see /docs/");
 
-    private final Vertx vertx;
     private final NodeStatus status;
     private final HttpHandler description;
     private final String version = Resources.version("org.webjars", "swagger-ui");
@@ -58,27 +57,28 @@ public final class DocsPages {
      *
      * @param more handlers in addition to the feature and built-in ones
      */
-    public DocsPages(Vertx vertx, NodeStatus status, List<Feature<?>> features, List<DescribedHandler> more) {
-        this.vertx = vertx;
+    public DocsPages(NodeStatus status, List<Feature<?>> features, List<DescribedHandler> more) {
         this.status = status;
-        this.description = new DescriptionPage(vertx, status.version(), features, more);
+        this.description = new DescriptionPage(status.version(), features, more);
     }
 
     public void addTo(RequestRouter router) {
         router.add("GET", "/openapi.json", description);
         // Kept for compatibility with the first release.
-        router.add("GET", "/docs", (request, path, startNanos) -> manual(request.response(), API));
-        router.add("GET", "/docs/", (request, path, startNanos) -> manual(request.response(), "index"));
-        router.add("GET", "/docs/{page}", (request, path, startNanos) -> manual(request.response(), path.get(0)));
+        router.add("GET", "/docs", (request, path, startNanos) -> manual(request, API));
+        router.add("GET", "/docs/", (request, path, startNanos) -> manual(request, "index"));
+        router.add("GET", "/docs/{page}", (request, path, startNanos) -> manual(request, path.get(0)));
         asset(router, "swagger-ui.css", CSS);
         asset(router, "swagger-ui-bundle.js", SCRIPT);
     }
 
-    private void manual(HttpServerResponse response, String name) {
-        vertx.executeBlocking(() -> status.manual(name), false)
-                .onSuccess(found -> found.ifPresentOrElse(
-                        file -> send(response, file, name.equals(API)), () -> Responder.send(response, NO_PAGE)))
-                .onFailure(bug -> Responder.fail(response, bug));
+    private void manual(HttpServerRequest request, String name) {
+        HttpServerResponse response = request.response();
+        PageWork.FILES.serve(
+                request,
+                () -> status.manual(name),
+                found -> found.ifPresentOrElse(
+                        file -> send(response, file, name.equals(API)), () -> Responder.send(response, NO_PAGE)));
     }
 
     private void send(HttpServerResponse response, Asset file, boolean hasViewer) {
@@ -95,7 +95,7 @@ public final class DocsPages {
     private void asset(RequestRouter router, String name, CharSequence type) {
         router.add("GET", ASSETS + name, (request, path, startNanos) -> {
             if (path.get(0).equals(version)) {
-                asset(request.response(), type, WEBJAR + version + "/" + name);
+                asset(request, type, WEBJAR + version + "/" + name);
             } else {
                 Responder.send(request.response(), Problem.of(ProblemKind.NOT_FOUND, "this node has " + version));
             }
@@ -103,13 +103,13 @@ public final class DocsPages {
     }
 
     /** Serves a cached asset. Assets can be megabytes, so a worker unpacks them. */
-    private void asset(HttpServerResponse response, CharSequence type, String resource) {
-        vertx.executeBlocking(() -> files.computeIfAbsent(resource, name -> Buffer.buffer(Resources.read(name))), false)
-                .onSuccess(file -> {
+    private void asset(HttpServerRequest request, CharSequence type, String resource) {
+        HttpServerResponse response = request.response();
+        PageWork.FILES.serve(
+                request, () -> files.computeIfAbsent(resource, name -> Buffer.buffer(Resources.read(name))), file -> {
                     response.putHeader(HttpHeaders.CACHE_CONTROL, FOR_EVER);
                     response.putHeader("X-Content-Type-Options", "nosniff");
                     Responder.send(response, 200, type, file);
-                })
-                .onFailure(bug -> Responder.fail(response, bug));
+                });
     }
 }

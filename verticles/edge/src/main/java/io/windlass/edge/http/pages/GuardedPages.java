@@ -8,11 +8,13 @@ import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.RequestRouter;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Permission;
@@ -31,6 +33,12 @@ record GuardedPages(NodeStatus status, Callers callers) {
 
     private static final Problem NOT_OWNER =
             Gate.forbidden("only a key of tenant 0 with the scope operate runs the cluster");
+
+    /** Each plans on a worker, also after its client has left. */
+    private static final int REBALANCES_MAX = 16;
+
+    private static final Answer BUSY =
+            new Unavailable(Unavailable.Reason.OVERLOADED, "too many rebalances are being planned: try again later");
 
     void addTo(RequestRouter router) {
         HttpGate gate = new HttpGate(callers);
@@ -63,7 +71,13 @@ record GuardedPages(NodeStatus status, Callers callers) {
                         (request, caller) -> NodePages.json(
                                 request.response(), status.cluster().state())));
         operate(router, "remove", request -> ClusterPages.remove(status.cluster(), request));
-        operate(router, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
+        TaskLimit rebalances = new TaskLimit(REBALANCES_MAX);
+        operate(
+                router,
+                "rebalance",
+                request -> rebalances
+                        .tryStart(() -> ClusterPages.rebalance(status.cluster(), request))
+                        .orElse(Future.succeededFuture(BUSY)));
         operate(router, "partitions", request -> ClusterPages.split(status.cluster(), request));
         operate(router, "format", request -> ClusterPages.plain(request, status::raiseFormat));
     }

@@ -1,7 +1,6 @@
 package io.windlass.edge.http.pages;
 
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -25,7 +24,6 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.feature.Feature;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The public pages of every node. Used on event loops. */
 public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<Feature<?>> features) {
@@ -52,17 +50,12 @@ public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<
             path += "/{segment" + depth + "}";
         }
         router.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
-        add(router, "/health/live", response -> json(response, LIVE));
+        router.add("GET", "/health/live", (request, values, startNanos) -> json(request.response(), LIVE));
         router.add("GET", "/health/ready", (request, values, startNanos) -> ready(request));
         router.add("GET", "/v1/info", (request, values, startNanos) -> info(request));
-        WorkerExecutor scrapes = vertx.createSharedWorkerExecutor("meter-pages", 2);
-        add(router, "/metrics", response -> metrics(scrapes, response));
+        router.add("GET", "/metrics", (request, values, startNanos) -> metrics(request));
         new GuardedPages(status, shared.callers()).addTo(router);
         router.add("GET", "/problems/{code}", new ProblemPages(features));
-    }
-
-    private static void add(RequestRouter router, String path, Consumer<HttpServerResponse> page) {
-        router.add("GET", path, (request, values, startNanos) -> page.accept(request.response()));
     }
 
     private void info(HttpServerRequest request) {
@@ -84,10 +77,11 @@ public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<
     }
 
     private void console(HttpServerRequest request, List<String> path) {
-        vertx.executeBlocking(() -> status.console(path), false)
-                .onSuccess(found -> found.ifPresentOrElse(
-                        asset -> send(request, asset), () -> Responder.send(request.response(), NO_FILE)))
-                .onFailure(bug -> Responder.fail(request.response(), bug));
+        PageWork.FILES.serve(
+                request,
+                () -> status.console(path),
+                found -> found.ifPresentOrElse(
+                        asset -> send(request, asset), () -> Responder.send(request.response(), NO_FILE)));
     }
 
     private void send(HttpServerRequest request, Asset asset) {
@@ -127,11 +121,12 @@ public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<
                 .map(one -> Problem.of(new Unavailable(Unavailable.Reason.STORAGE_FULL, one.detail())));
     }
 
-    /** Rendering all series takes milliseconds, and a hung disk may hold all common workers. */
-    private void metrics(WorkerExecutor scrapes, HttpServerResponse response) {
-        scrapes.executeBlocking(() -> Buffer.buffer(shared.registry().scrape()), false)
-                .onSuccess(text -> Responder.send(response, 200, MediaTypes.METRICS, text))
-                .onFailure(bug -> Responder.fail(response, bug));
+    /** Rendering all series takes milliseconds. */
+    private void metrics(HttpServerRequest request) {
+        PageWork.METERS.serve(
+                request,
+                () -> Buffer.buffer(shared.registry().scrape()),
+                text -> Responder.send(request.response(), 200, MediaTypes.METRICS, text));
     }
 
     static void json(HttpServerResponse response, Document document) {

@@ -69,7 +69,13 @@ final class PageUpload<S> {
             isEnded = true;
             goOn();
         });
-        request.exceptionHandler(gone -> end());
+        request.exceptionHandler(gone -> {
+            // A part that is being served keeps its memory until it ends.
+            isAnswered = true;
+            if (!isServing) {
+                end();
+            }
+        });
         if (request.headers().contains(HttpHeaders.EXPECT)) {
             request.response().writeContinue();
         }
@@ -93,7 +99,7 @@ final class PageUpload<S> {
         if (isServing || isAnswered || (!isEnded && part.length() < PART_BYTES)) {
             return;
         }
-        int more = (int) Math.max(0, parts.memoryBytes() - reservedBytes);
+        int more = (int) Math.max(0, Math.max(PART_BYTES, parts.memoryBytes()) - reservedBytes);
         if (!handler.body().room().tryAcquire(more)) {
             refuse(Problem.of(new Unavailable(
                     Unavailable.Reason.OVERLOADED, "too many large requests: send the same one again")));
@@ -140,7 +146,9 @@ final class PageUpload<S> {
             return;
         }
         isServing = false;
-        if (isEnded) {
+        if (isAnswered) {
+            end();
+        } else if (isEnded) {
             goOn();
         } else {
             request.resume();

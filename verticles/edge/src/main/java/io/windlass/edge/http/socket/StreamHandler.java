@@ -12,10 +12,19 @@ import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Upgrades requests for {@code /v1/stream} to WebSockets (RFC 6455). */
+/**
+ * Upgrades requests for {@code /v1/stream} to WebSockets (RFC 6455).
+ *
+ * @param inFlight counts the requests of all its sockets
+ */
 public record StreamHandler(
-        PathTrie<HttpHandler> handlers, Callers callers, StreamLimits limits, Connections connections)
+        PathTrie<HttpHandler> handlers,
+        Callers callers,
+        StreamLimits limits,
+        Connections connections,
+        AtomicInteger inFlight)
         implements HttpHandler {
 
     @Override
@@ -34,6 +43,7 @@ public record StreamHandler(
             return;
         }
         StreamService service = new StreamService(handlers, entry.caller());
-        connections.upgrade(request, limits.queueBytes(), socket -> new StreamSocket(socket, service, limits).begin());
+        connections.upgrade(
+                request, limits.queueBytes(), socket -> new StreamSocket(socket, service, limits, inFlight).begin());
     }
 }

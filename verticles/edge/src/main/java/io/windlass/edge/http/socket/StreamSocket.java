@@ -8,6 +8,7 @@ import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Document;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * One WebSocket: many requests in flight, answered as they are done, in any order.
@@ -18,16 +19,24 @@ import java.util.Queue;
 final class StreamSocket implements Subscriptions.Outlet {
     private static final long NO_TIMER = -1;
 
+    /** Beyond this many requests of all its sockets, a turn of the event loop would take longer than clients wait. */
+    private static final int ALL_MAX = 8_192;
+
+    /** The requests that a socket may have in flight even then. */
+    private static final int SHARE = 16;
+
     private final TextSocket socket;
     private final StreamService service;
     private final StreamLimits limits;
+    private final AtomicInteger allInFlight;
     private final Vertx vertx;
     private final Queue<Runnable> awaitingRoom = new ArrayDeque<>();
     private int inFlight;
     private boolean isPaused;
     private long slowTimer = NO_TIMER;
 
-    StreamSocket(TextSocket socket, StreamService service, StreamLimits limits) {
+    StreamSocket(TextSocket socket, StreamService service, StreamLimits limits, AtomicInteger allInFlight) {
+        this.allInFlight = allInFlight;
         this.socket = socket;
         this.service = service;
         this.limits = limits;
@@ -48,12 +57,14 @@ final class StreamSocket implements Subscriptions.Outlet {
             return;
         }
         inFlight++;
+        allInFlight.incrementAndGet();
         applyBackPressure();
         service.serve(bytes, this, this::answer);
     }
 
     private void answer(StreamAnswer answer) {
         inFlight--;
+        allInFlight.decrementAndGet();
         if (!answer.equals(StreamAnswer.NONE)) {
             socket.send(text(answer));
             socket.flush();
@@ -108,7 +119,7 @@ final class StreamSocket implements Subscriptions.Outlet {
         } else if (!isFull) {
             stopTimer();
         }
-        boolean pauses = isFull || inFlight >= limits.requests();
+        boolean pauses = isFull || inFlight >= limits.requests() || (inFlight >= SHARE && allInFlight.get() >= ALL_MAX);
         if (pauses && !isPaused) {
             isPaused = true;
             socket.pause();

@@ -50,6 +50,15 @@ public final class Mailbox<T> {
         return true;
     }
 
+    /** Queues a message in the share for urgent ones; false if that is full too. */
+    boolean offerUrgent(T message) {
+        boolean hasRoom = reserve.admitsUrgent(weight.applyAsInt(message), bytes.get());
+        if (hasRoom) {
+            put(message);
+        }
+        return hasRoom;
+    }
+
     /** Queues a message regardless of the limit, such as the reply to an admitted request. */
     public void put(T message) {
         bytes.addAndGet(weight.applyAsInt(message));

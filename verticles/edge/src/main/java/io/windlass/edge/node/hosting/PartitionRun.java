@@ -14,6 +14,8 @@ import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.rule.Deadlines;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -34,8 +36,10 @@ final class PartitionRun {
     private final WatchedConsensus consensus;
     private final List<Exporter> exporters;
     private final Partition partition;
+    private final Optional<LoopWatchdog> watchdog;
     private final Promise<Void> over = Promise.promise();
     private boolean isEnding;
+    private boolean isHangLogged;
 
     /**
      * The loops of a partition.
@@ -98,6 +102,18 @@ final class PartitionRun {
         exporters = exporters(machine, settings, lasting.leadership());
         partition = new Partition(
                 settings.number(), settings.features(), world, consensus, log, settings.limits(), lasting.observer());
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(world.link().timeoutMillis());
+        watchdog = Optional.of(new LoopWatchdog(partitionLoop, raftLoop, timeoutNanos, () -> leave(settings, lasting)))
+                .filter(any -> !consensus.isAlone());
+    }
+
+    /** Called on the Raft loop while the partition's loop hangs. */
+    private void leave(PartitionSettings settings, Lasting lasting) {
+        if (!isHangLogged && lasting.leadership().isHere()) {
+            isHangLogged = true;
+            LOG.warn("partition {} hands over the lead, because its event loop hangs", settings.number());
+        }
+        consensus.handOver(Optional.empty());
     }
 
     private List<Exporter> exporters(NodeResources machine, PartitionSettings settings, KnownLeader leadership) {
@@ -112,6 +128,7 @@ final class PartitionRun {
     /** Begins recovery. */
     void start() {
         partition.start();
+        watchdog.ifPresent(LoopWatchdog::start);
     }
 
     Partition partition() {

@@ -12,4 +12,9 @@ public interface PartitionTask {
     default int bytes() {
         return 512;
     }
+
+    /** Whether it may use the mailbox's share for urgent commands. */
+    default boolean isUrgent() {
+        return false;
+    }
 }

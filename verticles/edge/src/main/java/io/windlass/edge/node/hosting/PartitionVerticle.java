@@ -384,7 +384,7 @@ public final class PartitionVerticle extends VerticleBase {
 
     /** Queues a task for the replica; false if there is none or its mailbox is full. Any thread. */
     public boolean send(PartitionTask errand) {
-        return hasReplica && mailbox.offer(errand);
+        return hasReplica && (mailbox.offer(errand) || (errand.isUrgent() && mailbox.offerUrgent(errand)));
     }
 
     /** The newest frames, for streams. Any thread. */

@@ -29,9 +29,13 @@ final class Admission {
         return open.get() == 0;
     }
 
-    /** Whether even a single command would be refused. */
+    /** Whether even an urgent command would be refused. */
     boolean isFull() {
-        return isFullForBatches() && reserve.isEmpty();
+        return !reserve.admitsUrgent(1, open.get());
+    }
+
+    boolean isSmall(int commands) {
+        return reserve.isSmall(commands);
     }
 
     boolean isFullForBatches() {
@@ -43,7 +47,13 @@ final class Admission {
      * its own size, once per concurrent thread.
      */
     boolean enter(int commands) {
-        if (!reserve.admits(commands, isFullForBatches())) {
+        return enter(commands, false);
+    }
+
+    /** See {@link io.windlass.kernel.rule.Command#isUrgent}. */
+    boolean enter(int commands, boolean areUrgent) {
+        if (!(areUrgent && reserve.admitsUrgent(commands, open.get()))
+                && !reserve.admits(commands, isFullForBatches())) {
             return false;
         }
         open.addAndGet(commands);

@@ -14,8 +14,10 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.Survey;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -79,7 +81,8 @@ record CallRun<S>(
 
     private void run(Read<? extends Verb.Asking<S>> read, Freshness freshness, ReplyWay<Reply> way) {
         if (read instanceof Read.Good<? extends Verb.Asking<S>> good) {
-            submissions.ask(feature, good.value(), freshness, way);
+            BooleanSupplier hasLeft = verb instanceof Verb.Ask<S> ? request::isAbandoned : () -> false;
+            submissions.ask(feature, good.value(), freshness, hasLeft, way);
         } else {
             way.accept(Reply.of(((Read.Bad<?>) read).why()));
         }
@@ -88,14 +91,18 @@ record CallRun<S>(
     private void scan(Verb.Scan<S> scan, Freshness freshness, ReplyWay<Reply> way) {
         Optional<Plan<S>> plan = scan.plan().apply(request);
         if (plan.isPresent()) {
-            submissions.ask(feature, plan.get(), freshness, way);
+            submissions.ask(feature, plan.get(), freshness, request::isAbandoned, way);
         } else {
-            ScanRun.start(
-                    submissions.questions(),
-                    scan.survey().apply(request),
-                    submissions.groups().of(feature),
-                    freshness,
-                    way);
+            Survey<?> survey = scan.survey().apply(request);
+            Questions questions = submissions.questions();
+            questions
+                    .scans()
+                    .admit(
+                            request.tenant(),
+                            request::isAbandoned,
+                            way,
+                            admitted -> ScanRun.start(
+                                    questions, survey, submissions.groups().of(feature), freshness, admitted));
         }
     }
 

@@ -48,8 +48,7 @@ public final class Desks implements DeskFinder {
             return;
         }
         Consumer<Boolean> way = callers.home(onKnown, true);
-        groups.founder()
-                .unfounded(feature.group())
+        groups.unfounded(feature.group())
                 .onComplete(numbers ->
                         way.accept(numbers.failed() || !numbers.result().isEmpty()));
     }

@@ -2,6 +2,7 @@ package io.windlass.edge.node.routing;
 
 import io.vertx.core.Future;
 import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -21,13 +22,15 @@ import java.util.function.Consumer;
  * the caller's loop.
  *
  * @param partitions the numbers that its partitions would get
+ * @param reads bounds the reads of files and of other servers, as a partition would
  */
 record EmptyGroupRun<S>(
         NodeService service,
         ReplyMailboxes callers,
         Feature<S> feature,
         EmptyPartition<S> rows,
-        List<Integer> partitions) {
+        List<Integer> partitions,
+        TaskLimit reads) {
     /** No commit can wake a long poll, so it ends early. */
     private static final long WAIT_NANOS_MAX = 500_000_000;
 
@@ -83,7 +86,10 @@ record EmptyGroupRun<S>(
         }
         Finding<S> finding = rows.ask(partitions.get(index.getAsInt()), inquiry.question());
         if (finding instanceof Finding.Later<S> later) {
-            later.source().accept(answer -> way.accept(reply(answer)));
+            reads.tryStart(() -> Future.<Answer>future(read -> later.source().accept(read::complete)))
+                    .ifPresentOrElse(
+                            read -> read.onComplete(answer -> way.accept(reply(answer)), way::fail),
+                            () -> way.accept(NodeReplies.full()));
         } else if (finding instanceof Finding.Awaited<S> awaited) {
             callers.home()
                     .later(() -> way.accept(reply(awaited.otherwise())), Math.min(WAIT_NANOS_MAX, awaited.waitNanos()));

@@ -1,6 +1,7 @@
 package io.windlass.edge.node.routing;
 
 import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.EmptyPartition;
 import io.windlass.kernel.partition.Reply;
@@ -13,6 +14,9 @@ import java.util.function.Consumer;
  * Decides whether a request to a group that this node does not serve is an {@link EmptyGroupRun}. Used on event loops.
  */
 final class EmptyGroups {
+    static final int READS_MAX = 16_384;
+
+    private final TaskLimit reads = new TaskLimit(READS_MAX);
     private final NodeService service;
     private final HostedGroups groups;
     private final ReplyMailboxes callers;
@@ -32,14 +36,14 @@ final class EmptyGroups {
             Consumer<Reply> onReply) {
         Mailbox<Runnable> home = callers.home();
         ReplyWay<Reply> way = callers.home(onReply);
-        groups.founder()
-                .unfounded(feature.group())
+        groups.unfounded(feature.group())
                 .onComplete(numbers -> home.put(() -> way.attempt(() -> {
                     if (numbers.failed()) {
                         way.accept(NodeReplies.behind(numbers.cause().getMessage()));
                     } else if (!numbers.result().isEmpty()) {
                         read.accept(
-                                new EmptyGroupRun<>(service, callers, feature, state(feature), numbers.result()), way);
+                                new EmptyGroupRun<>(service, callers, feature, state(feature), numbers.result(), reads),
+                                way);
                     } else if (!service.isFounding(feature, again, way)) {
                         again.run();
                     }

@@ -7,6 +7,7 @@ import io.windlass.edge.cluster.codec.RequestHeader;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
@@ -135,17 +136,27 @@ record ForwardDesk(
         int count = commands.count();
         Mailbox<Runnable> home = forwarding.callers().home();
         HostedGroup group = groups.hosting(partition);
-        Admission shared = group.isThere() ? group.admission() : new Admission(count);
-        if (!shared.enter(count)) {
-            commands.answer(NodeReplies.FULL);
-            onAnswer.accept(answer.get());
+        if (!group.isThere()) {
+            LocalTask.send(partition, commands, () -> home.put(() -> onAnswer.accept(written(commands, answer))));
             return;
         }
         Runnable done = () -> home.put(() -> {
-            shared.leave(count);
+            group.admission().leave(count);
             onAnswer.accept(written(commands, answer));
         });
-        LocalTask.send(partition, commands, done);
+        Runnable start = () -> LocalTask.send(partition, commands, done);
+        Runnable refuse = () -> {
+            Shed.COMMANDS.add();
+            commands.answer(NodeReplies.FULL);
+            onAnswer.accept(written(commands, answer));
+        };
+        if (group.batches().enter(count, commands.isUrgent())) {
+            start.run();
+        } else if (group.admission().isSmall(count)) {
+            refuse.run();
+        } else {
+            group.batches().add(new WaitingBatches.Batch(count, commands.bytes(), home, start, refuse));
+        }
     }
 
     /** Encodes the answer, or a failure if encoding throws, so that the peer does not time out. */

@@ -1,9 +1,12 @@
 package io.windlass.edge.node.routing;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.overload.Shed;
+import io.windlass.edge.overload.TaskLimit;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable.KeyLayout;
@@ -31,7 +34,11 @@ final class HostedGroups {
     private static final int WAITING_MAX = 1_000;
     private static final int HELD_MAX = 32_768;
 
+    /** Each search reads a file of every node. */
+    static final int SEARCHES_MAX = 16_384;
+
     private final Vertx vertx;
+    private final TaskLimit searches = new TaskLimit(SEARCHES_MAX);
     private final List<PartitionVerticle> expected = new CopyOnWriteArrayList<>();
     private final Set<Early> waiting = new LinkedHashSet<>();
     private final Map<String, Integer> needed = new ConcurrentHashMap<>();
@@ -47,8 +54,12 @@ final class HostedGroups {
         this.vertx = vertx;
     }
 
-    GroupFounder founder() {
-        return founder;
+    /** See {@link GroupFounder#unfounded}. */
+    Future<List<Integer>> unfounded(String group) {
+        return searches.tryStart(() -> founder.unfounded(group)).orElseGet(() -> {
+            Shed.QUERIES.add();
+            return Future.failedFuture("too many requests look for the partition group " + group + ": try again later");
+        });
     }
 
     void whenMissing(GroupFounder newFounder) {
@@ -157,7 +168,7 @@ final class HostedGroups {
                         ? group.admission().isFullForBatches()
                         : group.admission().isFull());
         if (isFull) {
-            FullCount.add();
+            Shed.COMMANDS.add();
         }
         return isFull;
     }

@@ -67,7 +67,7 @@ final class ListedCommands<S> implements OpenCommands {
 
     @Override
     public void submit(Partition partition, Runnable onDone) {
-        partition.submitWhole(bytes(), () -> submitEach(partition, onDone));
+        partition.submitWhole(bytes(), isUrgent(), () -> submitEach(partition, onDone));
     }
 
     private void submitEach(Partition partition, Runnable onDone) {
@@ -106,6 +106,16 @@ final class ListedCommands<S> implements OpenCommands {
     @Override
     public boolean isLong() {
         return commands.stream().anyMatch(Command::isLong);
+    }
+
+    @Override
+    public boolean isUrgent() {
+        for (int index : open) {
+            if (!commands.get(index).isUrgent()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.KnownLeader;
 import io.windlass.edge.node.hosting.PartitionTask;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Partition;
 
@@ -33,7 +34,7 @@ final class LocalTask implements PartitionTask {
         LocalTask errand = new LocalTask(partition.leadership(), commands, done);
         errand.attempt(() -> {
             if (!partition.send(errand)) {
-                FullCount.add();
+                Shed.COMMANDS.add();
                 errand.end(partition.hasEnded() ? Unavailable.SPLITTING : NodeReplies.FULL);
             }
         });
@@ -60,6 +61,11 @@ final class LocalTask implements PartitionTask {
     @Override
     public int bytes() {
         return commands.bytes();
+    }
+
+    @Override
+    public boolean isUrgent() {
+        return commands.isUrgent();
     }
 
     private void end(Unavailable answer) {

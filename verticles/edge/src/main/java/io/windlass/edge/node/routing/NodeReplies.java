@@ -1,6 +1,7 @@
 package io.windlass.edge.node.routing;
 
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
@@ -31,7 +32,7 @@ final class NodeReplies {
     private NodeReplies() {}
 
     static Reply full() {
-        FullCount.add();
+        Shed.COMMANDS.add();
         return Reply.of(FULL);
     }
 

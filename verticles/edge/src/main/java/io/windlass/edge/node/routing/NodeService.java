@@ -23,6 +23,7 @@ import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -50,7 +51,7 @@ public final class NodeService implements Service, RunService {
         this.groups = new HostedGroups(vertx);
         this.sharedTables = new SharedTables(groups);
         this.relays = new Relays(groups);
-        this.questions = new Questions(vertx, groups, callers, relays::relay);
+        this.questions = new Questions(vertx, groups, callers, relays::relay, new ScanQueue(callers));
         this.messengers = new Messengers(groups, () -> forwarding);
         this.empty = new EmptyGroups(this, groups, callers);
         this.desks = new Desks(groups, callers, this);
@@ -242,7 +243,7 @@ public final class NodeService implements Service, RunService {
             List<Read<Verb.Intent<S>>> intents = requests.stream()
                     .map(read -> read.then(verb.reader()::read))
                     .toList();
-            submitAll(feature, intents, way);
+            submissions().submitAll(feature, intents, false, way);
         });
     }
 
@@ -259,21 +260,9 @@ public final class NodeService implements Service, RunService {
     public <S> void submitAll(Feature<S> feature, List<Read<Verb.Intent<S>>> intents, Consumer<List<Reply>> onReplies) {
         int count = intents.size();
         Runnable again = () -> submitAll(feature, intents, onReplies);
-        if (isEarly(feature, again, count, onReplies)) {
-            return;
+        if (!isEarly(feature, again, count, onReplies)) {
+            submissions().submitAll(feature, intents, true, onReplies);
         }
-        var home = callers.home();
-        Admission admission = groups.home(feature).admission();
-        if (!admission.enter(count)) {
-            home.put(() -> onReplies.accept(NodeReplies.full(count)));
-            return;
-        }
-        ReplyWay<List<Reply>> way = way(count, replies -> {
-            admission.leave(count);
-            onReplies.accept(replies);
-        });
-        way.attempt(() ->
-                new BatchRun<>(feature, groups.home(feature), forwarding).start(intents, submissions(), home, way));
     }
 
     private ReplyWay<List<Reply>> way(int count, Consumer<List<Reply>> onReplies) {
@@ -332,9 +321,14 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
+        callPacked(feature, packed, () -> false, onDone);
+    }
+
+    @Override
+    public <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, BooleanSupplier hasLeft, Runnable onDone) {
         Consumer<Reply> early = reply -> PackedCall.refuse(packed, reply, onDone);
-        if (!isEarly(feature, () -> callPacked(feature, packed, onDone), early)) {
-            submissions().submitPacked(feature, packed, this, onDone);
+        if (!isEarly(feature, () -> callPacked(feature, packed, hasLeft, onDone), early)) {
+            submissions().submitPacked(feature, packed, this, hasLeft, onDone);
         }
     }
 

@@ -35,6 +35,11 @@ interface OpenCommands {
         return false;
     }
 
+    /** Whether all of them are {@linkplain io.windlass.kernel.rule.Command#isUrgent urgent}. */
+    default boolean isUrgent() {
+        return false;
+    }
+
     /** Decodes the remote node's answer to {@link #request}. */
     void take(byte[] answer);
 

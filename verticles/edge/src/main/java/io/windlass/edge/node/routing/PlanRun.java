@@ -15,10 +15,12 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.Question;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Runs the steps of one {@link Plan}. Used on the caller's loop. */
@@ -35,6 +37,7 @@ final class PlanRun<S> {
     private final Feature<S> feature;
     private final Submissions submissions;
     private final Freshness freshness;
+    private final BooleanSupplier hasLeft;
     private final ReplyWay<Reply> onReply;
     private final HostedGroup group;
     private final List<PartitionVerticle> partitions;
@@ -52,7 +55,13 @@ final class PlanRun<S> {
      */
     private Optional<Reply> routed = Optional.empty();
 
-    PlanRun(Feature<S> feature, Submissions submissions, Freshness freshness, Consumer<Reply> onReply) {
+    PlanRun(
+            Feature<S> feature,
+            Submissions submissions,
+            Freshness freshness,
+            BooleanSupplier hasLeft,
+            Consumer<Reply> onReply) {
+        this.hasLeft = hasLeft;
         this.feature = feature;
         this.freshness = freshness;
         this.submissions = submissions;
@@ -182,7 +191,10 @@ final class PlanRun<S> {
         Map<Integer, Reply> replies = new TreeMap<>();
         for (Verb.Inquiry<S> inquiry : inquiries) {
             int index = group.index(inquiry.route()).orElseThrow();
-            submissions.questions().ask(feature, partitions.get(index), inquiry.question(), wanted, wait, reply -> {
+            // A plan that has logged a step runs to its end.
+            Question<S> question =
+                    hasSubmitted ? inquiry.question() : new DroppableQuestion<>(inquiry.question(), hasLeft);
+            submissions.questions().ask(feature, partitions.get(index), question, wanted, wait, reply -> {
                 wait.ifPresent(SharedWait::end);
                 replies.put(index, reply);
                 if (replies.size() == inquiries.size()) {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * @param callers returns replies to the calling loop
  * @param relay present once the node has joined a cluster, as it has if it lacks any replica
  */
-record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Supplier<Relay> relay) {
+record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Supplier<Relay> relay, ScanQueue scans) {
 
     /** Asks one partition. */
     <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Freshness freshness, Consumer<Reply> onReply) {

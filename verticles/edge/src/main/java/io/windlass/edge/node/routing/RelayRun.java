@@ -7,6 +7,7 @@ import io.windlass.edge.cluster.relay.RelayCall;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.overload.Shed;
 import io.windlass.kernel.answer.Unavailable;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -69,7 +70,7 @@ final class RelayRun<T> {
     RelayRun<T> startAt(String earlier) {
         if (!relay.admission().enter(1)) {
             hasEnded = true;
-            FullCount.add();
+            Shed.COMMANDS.add();
             home.put(() -> onFailure.accept(NodeReplies.FULL));
             return this;
         }

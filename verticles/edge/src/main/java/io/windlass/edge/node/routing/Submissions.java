@@ -10,7 +10,9 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Brings commands and plans to their partitions. Used on event loops. */
@@ -31,8 +33,55 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
         }
     }
 
+    /**
+     * Submits independent commands, if their group admits them all. Also called from a worker of the loop.
+     *
+     * @param mayWait whether they wait for room like a packed batch; the caller must send nothing that could overtake
+     */
+    <S> void submitAll(
+            Feature<S> feature, List<Read<Verb.Intent<S>>> intents, boolean mayWait, Consumer<List<Reply>> onReplies) {
+        int count = intents.size();
+        var home = forwarding.callers().home();
+        HostedGroup group = groups.home(feature);
+        Consumer<List<Reply>> leaving = replies -> {
+            group.admission().leave(count);
+            onReplies.accept(replies);
+        };
+        ReplyWay<List<Reply>> way = forwarding.callers().home(leaving, NodeReplies.failed(count));
+        Runnable start =
+                () -> way.attempt(() -> new BatchRun<>(feature, group, forwarding).start(intents, this, home, way));
+        Runnable refuse = () -> onReplies.accept(NodeReplies.full(count));
+        boolean areUrgent = intents.stream().allMatch(Submissions::isUrgent);
+        if (mayWait
+                ? group.batches().enter(count, areUrgent)
+                : group.admission().enter(count, areUrgent)) {
+            start.run();
+        } else if (mayWait && !group.admission().isSmall(count)) {
+            int bytes = intents.stream().mapToInt(Submissions::bytes).sum();
+            group.batches().add(new WaitingBatches.Batch(count, bytes, home, start, refuse));
+        } else {
+            home.put(refuse);
+        }
+    }
+
+    private static <S> int bytes(Read<Verb.Intent<S>> read) {
+        return read instanceof Read.Good<Verb.Intent<S>> good
+                ? good.value().command().bytes()
+                : 0;
+    }
+
+    private static <S> boolean isUrgent(Read<Verb.Intent<S>> read) {
+        return read instanceof Read.Good<Verb.Intent<S>> good
+                && good.value().command().isUrgent();
+    }
+
     /** Submits packed commands once their group admits them. Also called from a worker of the loop. */
-    <S> void submitPacked(Feature<S> feature, PackedCommands<S> packed, SharedTable.Source edge, Runnable onDone) {
+    <S> void submitPacked(
+            Feature<S> feature,
+            PackedCommands<S> packed,
+            SharedTable.Source edge,
+            BooleanSupplier hasLeft,
+            Runnable onDone) {
         var home = forwarding.callers().home();
         HostedGroup group = groups.home(feature);
         Runnable start = () -> new PackedCall<>(feature, packed, this).start(edge, home, () -> {
@@ -46,20 +95,34 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
         }
         Runnable refuse = () -> PackedCall.refuse(packed, NodeReplies.full(), onDone);
         int bytes = packed.count() * packed.commandBytes();
-        group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, start, refuse));
+        Runnable admitted = () -> {
+            if (hasLeft.getAsBoolean()) {
+                group.admission().leave(packed.count());
+                refuse.run();
+            } else {
+                start.run();
+            }
+        };
+        group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, admitted, refuse));
     }
 
     /** Runs the steps of a plan. */
     <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
-        new PlanRun<>(feature, this, Freshness.NEWEST, onReply).start(plan);
+        new PlanRun<>(feature, this, Freshness.NEWEST, () -> false, onReply).start(plan);
     }
 
-    /** Asks one partition, or runs the steps of a plan that reads. */
-    <S> void ask(Feature<S> feature, Verb.Asking<S> asking, Freshness freshness, Consumer<Reply> onReply) {
+    /** Asks one partition, or runs the steps of a plan. Reads of the log are dropped once the client has left. */
+    <S> void ask(
+            Feature<S> feature,
+            Verb.Asking<S> asking,
+            Freshness freshness,
+            BooleanSupplier hasLeft,
+            Consumer<Reply> onReply) {
         if (asking instanceof Verb.Inquiry<S> inquiry) {
-            questions.ask(feature, inquiry, freshness, onReply);
+            var question = new DroppableQuestion<>(inquiry.question(), hasLeft);
+            questions.ask(feature, new Verb.Inquiry<>(inquiry.route(), question), freshness, onReply);
         } else {
-            new PlanRun<>(feature, this, freshness, onReply).start((Plan<S>) asking);
+            new PlanRun<>(feature, this, freshness, hasLeft, onReply).start((Plan<S>) asking);
         }
     }
 
@@ -71,7 +134,7 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
             return;
         }
         Admission admission = groups.home(feature).admission();
-        if (!admission.enter(1)) {
+        if (!admission.enter(1, intent.command().isUrgent())) {
             onReply.accept(NodeReplies.full());
             return;
         }

@@ -52,6 +52,13 @@ final class WaitingBatches {
         }
     }
 
+    /**
+     * Admits commands at once, if that overtakes no batch. They may take all the capacity, and a few may pass batches.
+     */
+    boolean enter(int commands, boolean areUrgent) {
+        return (isEmpty || admission.isSmall(commands)) && admission.enter(commands, areUrgent);
+    }
+
     private synchronized boolean enqueue(Batch batch) {
         if (bytes + batch.bytes > bytesMax) {
             return false;

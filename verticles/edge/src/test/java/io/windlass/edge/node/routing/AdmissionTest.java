@@ -11,9 +11,9 @@ class AdmissionTest {
     @Test
     void aCommandEntersWhenAnotherHasItsAnswer() {
         assertTrue(admission.enter(1));
-        assertFalse(admission.isFull());
+        assertFalse(admission.isFullForBatches());
         assertTrue(admission.enter(1));
-        assertTrue(admission.isFull());
+        assertTrue(admission.isFullForBatches());
         assertFalse(admission.enter(1));
         admission.leave(1);
         assertTrue(admission.enter(1));
@@ -29,12 +29,24 @@ class AdmissionTest {
         assertTrue(shared.isFullForBatches());
         assertFalse(shared.isFull());
         assertTrue(shared.enter(1));
-        assertTrue(shared.isFull());
         assertFalse(shared.enter(1));
 
         shared.leave(1_000);
         assertTrue(shared.enter(1_000));
         assertTrue(shared.enter(1));
+    }
+
+    @Test
+    void urgentCommandsEnterUpToTwiceTheBound() {
+        assertTrue(admission.enter(2));
+        assertFalse(admission.enter(1));
+
+        assertTrue(admission.enter(1, true));
+        assertFalse(admission.isFull());
+        assertTrue(admission.enter(1, true));
+
+        assertTrue(admission.isFull());
+        assertFalse(admission.enter(1, true));
     }
 
     @Test

@@ -66,9 +66,27 @@ class WaitingBatchesTest {
         assertEquals(List.of("start first", "start large"), events);
     }
 
+    @Test
+    void aForwardedBatchTakesFreeRoomButOvertakesNoBatchThatWaits() {
+        Admission wide = new Admission(1_000);
+        WaitingBatches waiting = new WaitingBatches(wide, 100);
+        waiting.add(batch("own", 800, 1));
+        assertEquals(true, waiting.enter(150, false));
+
+        waiting.add(batch("own late", 800, 1));
+
+        assertEquals(false, waiting.enter(150, false));
+        assertEquals(true, waiting.enter(1, false));
+        assertEquals(List.of("start own"), events);
+    }
+
     private void add(String name, int commands, int bytes) {
-        batches.add(new WaitingBatches.Batch(
-                commands, bytes, home, () -> events.add("start " + name), () -> events.add("refuse " + name)));
+        batches.add(batch(name, commands, bytes));
+    }
+
+    private WaitingBatches.Batch batch(String name, int commands, int bytes) {
+        return new WaitingBatches.Batch(
+                commands, bytes, home, () -> events.add("start " + name), () -> events.add("refuse " + name));
     }
 
     /** Runs tasks at once, and timers when the test says so. */

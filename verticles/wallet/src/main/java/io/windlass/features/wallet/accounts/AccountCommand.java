@@ -73,6 +73,11 @@ public sealed interface AccountCommand extends WalletCommand {
     @Message(value = 0x0102, format = 1)
     record FreezeAccount(Target target, Direction direction, String reason) implements AccountCommand {
         @Override
+        public boolean isUrgent() {
+            return true;
+        }
+
+        @Override
         public Outcome<Wallets> decide(Wallets state, WalletAccount account, Moment moment) {
             AccountState now = account.standing().state();
             if (now.isClosed()) {
