@@ -29,6 +29,11 @@ class ArchitectureTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> theListOfQueuesIsTrue() {
+        return new Queues(Sources.text(Queues.PAGE)).walls().stream().map(wall -> Walls.standing(wall, WINDLASS));
+    }
+
+    @TestFactory
     Stream<DynamicTest> everyLayerIsLookedAt() {
         return Stream.of("base", "kernel", "features", "edge", "metrics", "server")
                 .map(layer -> DynamicTest.dynamicTest(layer, () -> assertIsThere(layer)));

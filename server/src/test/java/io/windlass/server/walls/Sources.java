@@ -27,6 +27,11 @@ final class Sources {
                 .toList();
     }
 
+    /** A file by its path below the project's root. */
+    static String text(String path) {
+        return read(root().resolve(path));
+    }
+
     private static Stream<Source> below(Path root, Path module) {
         try (Stream<Path> paths = Files.walk(module.resolve("src"))) {
             List<Path> sources =

@@ -46,7 +46,12 @@ class WallsAreGuardedTest {
     }
 
     private static Stream<Wall> walls(String root) {
-        return Stream.of(new Layers(root).walls(), new Libraries(root).walls(), new Determinism(root).walls())
+        Queues queues = new Queues("| `Listed` | tasks | one; the surplus is refused |");
+        return Stream.of(
+                        queues.walls(),
+                        new Layers(root).walls(),
+                        new Libraries(root).walls(),
+                        new Determinism(root).walls())
                 .flatMap(List::stream);
     }
 
