@@ -160,6 +160,11 @@ public final class ProductionCluster implements AutoCloseable {
         });
     }
 
+    /** The log of a node since its start. */
+    public String log(int node) {
+        return running.get(node).stderr();
+    }
+
     /** The IP address of a node. */
     public static String host(int node) {
         return "127.0.0." + (node + 1);
