@@ -7,6 +7,7 @@ import io.windlass.base.client.Await;
 import io.windlass.edge.disk.FileView;
 import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.scrub.FileKind.Repair;
+import io.windlass.kernel.snapshot.SnapshotChecks;
 import io.windlass.server.cli.VerbRun;
 import io.windlass.server.files.DataFiles;
 import io.windlass.server.it.harness.Bodies;
@@ -73,6 +74,7 @@ class EveryFileIT {
             age(node.client(), data);
             VerbRun.of(backup).done();
         }
+        deleteUnfinishedSnapshots(data);
         String sound = VerbRun.of("backup", "--list", place).done().output();
         Set<String> absent =
                 new TreeSet<>(DataFiles.KINDS.stream().map(FileKind::name).toList());
@@ -227,6 +229,15 @@ class EveryFileIT {
         }
         http.get(HISTORY).expect(200);
         awaitKinds(data, "archived segment", "location index");
+    }
+
+    /** A stop can interrupt a snapshot before its manifest is written. Nothing reads or checks such parts. */
+    private static void deleteUnfinishedSnapshots(Path data) throws IOException {
+        for (String path : new FileView(data).walk("")) {
+            if (!Files.exists(data.resolve(SnapshotChecks.manifestOf(path)))) {
+                Files.delete(data.resolve(path));
+            }
+        }
     }
 
     private static void awaitKinds(Path data, String... names) {
