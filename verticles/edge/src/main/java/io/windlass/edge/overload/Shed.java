@@ -34,6 +34,7 @@ public enum Shed {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shed.class);
     private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int ABANDONED_PER_WARNING = 100;
 
     private final String subject;
     private final String remedy;
@@ -58,6 +59,15 @@ public enum Shed {
     /** The count since the process started. */
     public long sum() {
         return count.sum();
+    }
+
+    /** Counts work whose client has left. A few such clients are no overload, so they are not worth a warning. */
+    public void addAbandoned() {
+        if (count.sum() % ABANDONED_PER_WARNING == ABANDONED_PER_WARNING - 1) {
+            add();
+        } else {
+            count.increment();
+        }
     }
 
     /** Counts one piece of work. */

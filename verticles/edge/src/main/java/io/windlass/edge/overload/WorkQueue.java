@@ -83,7 +83,7 @@ public final class WorkQueue {
             new Waiting(client.eventLoop(), Optional.of(client.closeFuture()), () -> false, owner, work, onShed)
                     .enter();
         } else {
-            kind.add();
+            kind.addAbandoned();
             onShed.run();
         }
     }
@@ -203,7 +203,11 @@ public final class WorkQueue {
 
         void refuse() {
             leave();
-            kind.add();
+            if (hasLeft.getAsBoolean() || closed.filter(ChannelFuture::isDone).isPresent()) {
+                kind.addAbandoned();
+            } else {
+                kind.add();
+            }
             onShed.run();
         }
 

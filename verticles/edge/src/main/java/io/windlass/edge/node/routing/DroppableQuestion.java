@@ -39,7 +39,7 @@ record DroppableQuestion<S>(Question<S> question, BooleanSupplier hasLeft) imple
     }
 
     private Finding<S> dropped() {
-        Shed.QUERIES.add();
+        Shed.QUERIES.addAbandoned();
         return new Finding.Found<>(NodeReplies.FULL);
     }
 }
