@@ -154,4 +154,11 @@ public final class Source {
         position(at + count);
         return at;
     }
+
+    /** The bytes between two absolute offsets. It keeps its position. */
+    public byte[] copy(int from, int to) {
+        byte[] target = new byte[to - from];
+        bytes.get(from, target);
+        return target;
+    }
 }

@@ -36,9 +36,8 @@ public final class Channels {
      * it.
      */
     public boolean isFull(int to) {
-        Key key = Key.of(to);
         return letters.count() >= OPEN_MAX
-                && peers.word(key, ChannelPeer.SENT, 0) - peers.word(key, ChannelPeer.CONFIRMED, 0) >= OPEN_MAX;
+&& peers.word(Key.of(to), ChannelPeer.SENT, 0) - peers.word(Key.of(to), ChannelPeer.CONFIRMED, 0) >= OPEN_MAX;
     }
 
     /**

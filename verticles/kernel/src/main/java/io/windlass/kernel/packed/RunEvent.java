@@ -1,4 +1,5 @@
 package io.windlass.kernel.packed;
+import java.util.Optional;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.rule.Event;
@@ -28,11 +29,20 @@ public interface RunEvent<S> extends Event<S>, Run.Body, LinkedStep {
         return 0;
     }
 
-    /**
-     * Whether the command that it ends has succeeded, so that {@link PackedCommands#logged} takes
-     * it.
-     */
+    /** Whether the command that it ends has succeeded, so that {@link PackedCommands#succeeded} takes it. */
     boolean hasSucceeded();
+
+    /** The name of the business event that it stands for, if any. */
+    Optional<String> businessEvent();
+
+    /** The first of the two numbers that such a command has as its result. */
+    default long firstResult() {
+        return 0;
+    }
+
+    default long secondResult() {
+        return 0;
+    }
 
     /** The {@link LastingCommand#outcomeKey} of the command that it ends. */
     default Key outcomeKey(S state) {

@@ -1,4 +1,5 @@
 package io.windlass.kernel.feature.contract;
+import io.windlass.kernel.packed.RunEvent;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides a group of packed commands as the kernel does, and checks each event against that of the command object. */
-final class CheckedFrame<S> implements OpenFrame {
+final class CheckedFrame<S> implements OpenFrame<S> {
     private final LiveRun<S> live;
     private final PackedCommands<S> packed;
     private final int[] group;
@@ -100,6 +101,28 @@ final class CheckedFrame<S> implements OpenFrame {
         String answer = JsonText.of(event.answer(live.decided(), next()));
         live.log().add(new LiveRun.Entry(event.type(), body.toBytes(), next(), answer));
         place++;
+    }
+
+    /** Sometimes the frame is full, so that the command is decided alone. */
+    @Override
+    public boolean add(Event<S> event, Moment moment) {
+assertEquals(next(), moment);
+        if (live.log().size() % 50 == 49) {
+            return false;
+        }
+        expected = ofObject(live.plain());
+        Event<S> ofObject = expectedEvent(event.expanded(live.plain()).type());
+        assertArrayEquals(bytes(ofObject), bytes(event), ofObject::toString);
+        assertEquals(ofObject, event.expanded(live.plain()));
+        String answer = JsonText.of(event.answer(live.plain(), next()));
+        live.log().add(new LiveRun.Entry(event.compact().type(), bytes(event), next(), answer));
+        place++;
+        return true;
+    }
+
+    @Override
+    public boolean addStep(RunEvent<S> step, Moment moment) {
+return add(step, moment);
     }
 
     private Outcome<S> ofObject(S state) {

@@ -91,15 +91,16 @@ public record AccountRow(
         };
     }
 
-    /** Like {@link #post}, but also sets the held and incoming amounts. */
+    /** The same with the held and incoming amounts. */
+    static long post(long[] words, int at, long posted, long held, long incoming, long sequence) {
+        words[at + HELD] = held;
+        words[at + INCOMING] = incoming;
+        return post(words, at, posted, sequence);
+    }
+
+    /** A change that does so. */
     static RowChange moving(Posting account, long sequence) {
-        return (words, at) -> {
-            words[at + POSTED] = account.posted();
-            words[at + HELD] = account.held();
-            words[at + INCOMING] = account.incoming();
-            words[at + VERSION]++;
-            words[at + LAST_SEQUENCE] = sequence;
-        };
+        return (words, at) -> post(words, at, account.posted(), account.held(), account.incoming(), sequence);
     }
 
     private static final class Layout implements NumberedRowType<AccountRow> {

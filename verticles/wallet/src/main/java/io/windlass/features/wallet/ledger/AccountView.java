@@ -64,11 +64,11 @@ public record AccountView(RowCursor row) {
         return Balances.overflows(posted(), overdraftLimit(), incoming(), amount);
     }
 
-    long lastSequence() {
+    public long lastSequence() {
         return row.word(AccountRow.LAST_SEQUENCE);
     }
 
-    long version() {
+    public long version() {
         return row.word(AccountRow.VERSION);
     }
 

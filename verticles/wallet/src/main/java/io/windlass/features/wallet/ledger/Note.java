@@ -1,4 +1,5 @@
 package io.windlass.features.wallet.ledger;
+import io.windlass.base.wire.LittleEndian;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
@@ -286,6 +287,15 @@ public record Note(
             sink.text(reference().orElseThrow());
         }
         own.ifPresent(remark -> remark.write(sink));
+    }
+
+    /** Whether the encoded note at {@code at} has an original. */
+    public static boolean isReversal(byte[] bytes, int at) {
+        int next = at + Short.BYTES + LittleEndian.u16(bytes, at);
+        for (int texts = 2 * LittleEndian.u8(bytes, next++); texts > 0; texts--) {
+            next += Short.BYTES + LittleEndian.u16(bytes, next);
+        }
+        return (bytes[next] & (AMOUNT | REST)) != 0;
     }
 
     /** Reads what {@link #write} wrote. */

@@ -21,12 +21,12 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
     private static final int TRANSFERRED_BYTES = 88;
 
     /** The number of a batch's transfers for which the frame surely has room. */
-    static int room(TransferTails tails, OpenFrame frame) {
+    static int room(TransferTails tails, OpenFrame<Wallets> frame) {
         int type = tails.longest() > 0 ? WalletEvent.TRANSFER_NOTED : WalletEvent.TRANSFERRED;
         return frame.room(type, BYTES_MAX + tails.longest());
     }
 
-    void transferred(int i, TransferTails tails, int tail, OpenFrame frame) {
+    void transferred(int i, TransferTails tails, int tail, OpenFrame<Wallets> frame) {
         int flags = tails.flags(tail);
         if ((flags & Transfer.NOTED) != 0) {
             Sink sink = tails.writeTransfer(tail, frame.beginEvent(WalletEvent.TRANSFER_NOTED));
@@ -55,7 +55,7 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
         frame.endEvent(EventNames.TRANSFER_SUCCEEDED);
     }
 
-    void refused(int i, Denial denial, TransferTails tails, int tail, OpenFrame frame) {
+    void refused(int i, Denial denial, TransferTails tails, int tail, OpenFrame<Wallets> frame) {
         if (tails.hasNote(tail)) {
             denial.write(tails.writeTransfer(tail, frame.beginEvent(NotedRefused.TYPE)));
         } else {

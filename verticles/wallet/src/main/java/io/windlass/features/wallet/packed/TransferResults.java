@@ -45,13 +45,9 @@ record TransferResults(PackedResults results, boolean tellsTo) {
         results.stands(index, moment);
     }
 
-    /** Notes that a transfer to another partition has begun, or has succeeded. */
-    void stepped(int index, Event<Wallets> event, Moment moment) {
-        if (event instanceof SourceStepped step && !step.isBeginning()) {
-            done(index, step.fromBalance(), step.verdict().balance(), moment, false);
-        } else {
-            results.done(index, ResultLayout.PENDING, moment, 0, 0);
-        }
+    /** Notes that a transfer to another partition has begun. */
+    void pending(int index, Moment moment) {
+        results.done(index, ResultLayout.PENDING, moment, 0, 0);
     }
 
     /** Notes a success; a balance may be {@link Settled#STRIPED}. */

@@ -1,4 +1,5 @@
 package io.windlass.features.wallet.runs;
+import io.windlass.base.wire.LittleEndian;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
@@ -48,11 +49,28 @@ public enum Demand {
     }
 
     void write(Sink sink, long payer, Id128 payee, Voucher voucher) {
-        sink.u8(code).u64(payer).u128(payee).raw(voucher.bytes());
+        writeHead(sink, TAIL_AT, code, payer, payee);
+        voucher.writeCanonical(sink);
     }
 
     /** Writes the destination's answer to the demand at {@code answered}. */
     void writeVerdict(Sink sink, long payer, Id128 id, int rejection, long answered, long balance) {
-        sink.u8(code | VERDICT).u64(payer).u128(id).u8(rejection).u64(answered).u64(balance);
+        int at = writeHead(sink, BALANCE_AT + Long.BYTES, code | VERDICT, payer, id);
+        byte[] out = sink.array();
+        out[at + TAIL_AT] = (byte) rejection;
+        LittleEndian.u64(out, at + ANSWERED_AT, answered);
+        LittleEndian.u64(out, at + BALANCE_AT, balance);
     }
+
+    /** Appends {@code bytes} that begin as all steps do, and returns their offset. */
+    private static int writeHead(Sink sink, int bytes, int first, long payer, Id128 name) {
+        int at = sink.claim(bytes);
+        byte[] out = sink.array();
+        out[at] = (byte) first;
+        LittleEndian.u64(out, at + PAYER_AT, payer);
+        LittleEndian.u64(out, at + NAME_AT, name.high());
+        LittleEndian.u64(out, at + NAME_AT + Long.BYTES, name.low());
+        return at;
+    }
+
 }

@@ -1,4 +1,7 @@
 package io.windlass.features.wallet.runs;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.StepEvent;
+import io.windlass.features.wallet.ledger.StepAccount;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
@@ -31,7 +34,7 @@ import java.util.function.Consumer;
 @Message(value = DestinationStepped.TYPE, format = Crossings.RUNS_FORMAT)
 public record DestinationStepped(
         Demand demand, int code, Link link, Optional<Posting> account, long answered, long payer, Voucher voucher)
-        implements WalletEvent, RunEvent<Wallets> {
+        implements StepEvent {
     public static final int TYPE = 0x01D1;
 
     @Override
@@ -50,26 +53,34 @@ public record DestinationStepped(
         voucher.write(sink);
     }
 
-    @Override
-    public void evolve(Wallets state, Moment moment) {
-        state.crossings().runs().record(this, link.other(), answered, moment);
-        if (account.isEmpty()) {
-            return;
-        }
-        state.post(account.get(), moment.sequence());
-        if (demand != Demand.TRY) {
-            if (demand == Demand.CREDIT) {
-                state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount(), moment);
-            } else {
-                Share.taken(0, voucher.transfer(), link.other()).book(state, link.other(), voucher.tenant(), moment);
-            }
-            if (voucher.hasNote()) {
-                state.reversals().take(voucher.transfer());
-            }
-        }
+
+
+@Override
+public long handle() {
+        return account.isPresent() ? account.get().handle() : Wallets.NOBODY;
     }
 
     @Override
+    public void stage(Wallets state, StepAccount payee, Moment moment) {
+        if (isOfSaga()) {
+            SagaStep.of(this, /* isQueued= */ false).stage(state, payee, moment);
+            return;
+        }
+        state.crossings().runs().stage(this, link.other(), answered, moment);
+        account.ifPresent(after -> payee.post(after.posted(), after.held(), after.incoming(), moment.sequence()));
+        if (demand == Demand.CONFIRM) {
+            Transfer transfer = voucher.transfer();
+            Share.taken(0, transfer, link.other()).book(state, link.other(), voucher.tenant(), moment);
+            state.reversals().take(transfer);
+        }
+    }
+
+    /** Whether it is the credit of a {@link SagaStep}. A refusal changes nothing but the run. */
+    private boolean isOfSaga() {
+        return demand == Demand.CREDIT && code == 0;
+    }
+
+@Override
     public int receiver() {
         return link.other();
     }
@@ -92,11 +103,11 @@ public record DestinationStepped(
 
     @Override
     public Event<Wallets> compact() {
-        return demand == Demand.CREDIT && code == 0 ? new SagaStepped(withPayeeId(SagaStepped.NO_ID)) : this;
+        return isOfSaga() ? new SagaStepped(with(voucher.without(/* isPayer= */ false))) : this;
     }
 
-    DestinationStepped withPayeeId(byte[] id) {
-        return new DestinationStepped(demand, code, link, account, answered, payer, voucher.withTo(id));
+    DestinationStepped with(Voucher other) {
+        return new DestinationStepped(demand, code, link, account, answered, payer, other);
     }
 
     @Override
@@ -109,9 +120,7 @@ public record DestinationStepped(
         return demand.shownType;
     }
 
-    /** The source's last step counts the transfer. */
-    @Override
-    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {}
+
 
     @Override
     public Command<Wallets> cause(Wallets state) {

@@ -1,5 +1,8 @@
 package io.windlass.features.wallet.runs;
+import io.windlass.kernel.packed.LinkedStep;
 
+import io.windlass.features.wallet.ledger.StepEvent;
+import io.windlass.features.wallet.ledger.StepAccount;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.WalletEvent;
@@ -17,7 +20,7 @@ import java.util.function.Consumer;
  * so the {@code step} that is read from a log lacks the id of its payer.
  */
 @Message(value = SagaQueued.TYPE, format = 5)
-public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wallets> {
+public record SagaQueued(SourceStepped step) implements WalletEvent, LinkedStep {
     static final int TYPE = 0x01D3;
 
     @Override
@@ -27,7 +30,7 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
 
     @Override
     public void write(Sink sink) {
-        new SagaStepped(step).write(sink);
+        SagaStep.of(step, /* isQueued= */ true).write(sink);
     }
 
     static SagaQueued read(Source source) {
@@ -36,14 +39,7 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
 
     @Override
     public void evolve(Wallets state, Moment moment) {
-        state.crossings().runs().record(this, receiver(), 0, moment);
-        state.post(step.account().orElseThrow(), moment.sequence());
-        RunTransfers.of(state).queue(state.nameOf(step.payer()), expanded(state), moment);
-    }
-
-    @Override
-    public int receiver() {
-        return step.receiver();
+        SagaStep.of(step, /* isQueued= */ true).evolve(state, moment);
     }
 
     @Override
@@ -52,28 +48,13 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
     }
 
     @Override
-    public void writeStep(Sink sink) {
-        step.writeStep(sink);
-    }
-
-    @Override
-    public boolean isBeginning() {
-        return true;
-    }
-
-    @Override
-    public boolean hasSucceeded() {
-        return true;
-    }
-
-    @Override
     public Event<Wallets> compact() {
-        return new SagaQueued(step.withPayerId(SagaStepped.NO_ID));
+        return new SagaQueued(step.with(step.voucher().without(/* isPayer= */ true)));
     }
 
     @Override
-    public SourceStepped expanded(Wallets state) {
-        return step.voucher().hasFrom() ? step : step.withPayerId(state.idBytesOf(step.payer()));
+    public Event<Wallets> expanded(Wallets state) {
+        return new SagaStepped(step).expanded(state);
     }
 
     @Override
@@ -100,8 +81,4 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
     public int shownType() {
         return step.shownType();
     }
-
-    /** The last step counts the transfer. */
-    @Override
-    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {}
 }

@@ -1,4 +1,6 @@
 package io.windlass.features.wallet.runs;
+import io.windlass.features.wallet.ledger.StepEvent;
+import io.windlass.features.wallet.ledger.StepAccount;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
@@ -49,7 +51,7 @@ public record SourceStepped(
         Id128 payee,
         Voucher voucher,
         List<Mark> marks)
-        implements WalletEvent, RunEvent<Wallets> {
+        implements StepEvent {
     public static final int TYPE = 0x01D0;
 
     /** The steps. The codes are part of the stored layout. */
@@ -109,42 +111,45 @@ public record SourceStepped(
         }
     }
 
-    @Override
-    public void evolve(Wallets state, Moment moment) {
-        state.crossings()
-                .runs()
-                .record(this, link.other(), isBeginning() ? 0 : verdict().sequence(), moment);
-        if (account.isPresent()) {
-            state.post(account.get(), moment.sequence());
-        }
-        Id128 source = state.nameOf(payer);
-        if (isBeginning()) {
-            RunTransfers.of(state).begin(source, this, moment);
-            if (voucher.hasNote()) {
-                state.reversals().give(voucher.transfer());
-            }
-            return;
-        }
-        if (code != 0 && voucher.hasNote()) {
-            state.reversals().keep(voucher.transfer());
-        }
-        if (code == 0 && kind == Kind.SETTLED) {
-            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), voucher.amount(), moment);
-        }
-        if (kind == Kind.DECIDED) {
-            Share.given(0, voucher.transfer(), link.other()).book(state, link.other(), voucher.tenant(), moment);
-            RunTransfers.of(state).decide(source, this, moment);
-            return;
-        }
-        if (code == 0) {
-            state.volumes.count(voucher.tenant(), voucher.currency(), voucher.amount(), moment);
-        }
-        RunTransfers.of(state).end(source, this, moment);
-        long bodyHash = Transfer.bodyHash(voucher.tenant(), voucher.currency(), voucher.amount(), source, payee);
-        state.decide(new DecidedId(source, voucher.id(), moment.sequence(), bodyHash));
+
+
+@Override
+public long handle() {
+        return payer;
     }
 
     @Override
+    public void stage(Wallets state, StepAccount source, Moment moment) {
+        if (isOfSaga()) {
+            SagaStep.of(this, /* isQueued= */ false).stage(state, source, moment);
+            return;
+        }
+        state.crossings().runs().stage(this, link.other(), isBeginning() ? 0 : verdict().sequence(), moment);
+        account.ifPresent(after -> source.post(after.posted(), after.held(), after.incoming(), moment.sequence()));
+        RunTransfers open = RunTransfers.of(state);
+        if (kind == Kind.TRIED) {
+            open.begin(source, voucher, payee, link.other(), /* isQueued= */ false, moment);
+            if (voucher.isReversal()) {
+                state.reversals().give(voucher.transfer());
+            }
+        } else if (kind == Kind.DECIDED) {
+            Share.given(0, voucher.transfer(), link.other()).book(state, link.other(), voucher.tenant(), moment);
+            open.decide(source.name(), this, moment);
+        } else {
+            if (kind == Kind.FINISHED) {
+                open.forgetDecision(begun());
+            } else if (voucher.isReversal()) {
+                state.reversals().keep(voucher.transfer());
+            }
+            open.end(source, voucher, payee, link.other(), begun(), code, moment);
+        }
+    }
+
+    private boolean isOfSaga() {
+        return kind == Kind.RESERVED || kind == Kind.SETTLED;
+    }
+
+@Override
     public int receiver() {
         return isBeginning() || kind == Kind.DECIDED ? link.other() : 0;
     }
@@ -184,7 +189,17 @@ public record SourceStepped(
     }
 
     @Override
-    public Key outcomeKey(Wallets state) {
+    public long firstResult() {
+return fromBalance();
+}
+
+@Override
+public long secondResult() {
+return verdict().balance();
+}
+
+@Override
+public Key outcomeKey(Wallets state) {
         return Key.of(state.nameOf(payer), voucher.id());
     }
 
@@ -202,11 +217,11 @@ public record SourceStepped(
 
     @Override
     public Event<Wallets> compact() {
-        return kind == Kind.RESERVED || kind == Kind.SETTLED ? new SagaStepped(withPayerId(SagaStepped.NO_ID)) : this;
+        return isOfSaga() ? new SagaStepped(with(voucher.without(/* isPayer= */ true))) : this;
     }
 
-    SourceStepped withPayerId(byte[] id) {
-        return new SourceStepped(kind, code, link, payer, account, payee, voucher.withFrom(id), marks);
+    SourceStepped with(Voucher other) {
+        return new SourceStepped(kind, code, link, payer, account, payee, other, marks);
     }
 
     @Override
@@ -226,12 +241,7 @@ public record SourceStepped(
                 : asShown().answer(state, moment);
     }
 
-    @Override
-    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
-        if (begun() != 0) {
-            counter.accept(code == 0 ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED);
-        }
-    }
+
 
     @Override
     public Command<Wallets> cause(Wallets state) {

@@ -1,4 +1,6 @@
 package io.windlass.features.wallet.saga;
+import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.Denial;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
@@ -50,15 +52,14 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
     public Outcome<Wallets> decideNew(Wallets state, Moment moment) {
         AccountView source = state.debited();
         if (!state.view(transfer.from().name(), source)) {
-            return refuse(transfer, WalletRejection.SOURCE_NOT_FOUND, 0);
+            return Outcome.logged(refusal(new Denial(WalletRejection.SOURCE_NOT_FOUND, 0)));
         }
         Transfer wanted = state.reversals().whole(Debit.swept(transfer, state));
         long amount = wanted.amount();
         Optional<WalletRejection> no = Debit.refusal(source, amount, transfer.currency(), transfer.note(), true)
                 .or(() -> state.reversals().refusal(wanted));
         if (no.isPresent()) {
-            boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
-            return refuse(wanted, no.get(), tellsFunds ? source.available() : 0);
+            return Outcome.logged(new TransferAcross(wanted, partition, isAwaited).refusal(Denial.of(no.get(), source)));
         }
         Optional<Unavailable> full = state.crossings().refusal(partition);
         if (full.isPresent()) {
@@ -69,9 +70,9 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
                 state.legacyCrossing(wanted, partition, isAwaited));
     }
 
-    private Outcome<Wallets> refuse(Transfer wanted, WalletRejection why, long available) {
-        TransferAcross refused = new TransferAcross(wanted, partition, isAwaited);
-        return Outcome.logged(new ReserveRefused(refused, why, available));
+    /** The event that refuses it. */
+    public WalletEvent refusal(Denial denial) {
+        return new ReserveRefused(this, denial.why(), denial.available());
     }
 
     @Override

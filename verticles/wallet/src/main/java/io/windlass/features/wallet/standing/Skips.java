@@ -48,15 +48,14 @@ public record Skips(long by64, long by4096, long by262144) {
                 levels > 0 ? sequence : by64, levels > 1 ? sequence : by4096, levels > 2 ? sequence : by262144);
     }
 
+    /** The link of a level, from 0. */
+    public long at(int level) {
+        return level == 0 ? by64 : level == 1 ? by4096 : by262144;
+    }
+
     public void write(Sink sink, int levels) {
-        if (levels > 0) {
-            sink.u64(by64);
-        }
-        if (levels > 1) {
-            sink.u64(by4096);
-        }
-        if (levels > 2) {
-            sink.u64(by262144);
+        for (int level = 0; level < levels; level++) {
+            sink.u64(at(level));
         }
     }
 

@@ -1,4 +1,5 @@
 package io.windlass.features.wallet.saga;
+import io.windlass.base.wire.Sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -50,6 +51,9 @@ class OpenRunsProperties {
 
     private void step(Random random, int sequence) {
         int dice = random.nextInt(200);
+        if (dice >= 150 || random.nextInt(4) == 0) {
+            decided.flush();
+        }
         int partition = List.of(1, 2, 0xFFFF).get(random.nextInt(3));
         if (dice < 80) {
             String text = (sequence + "é").repeat(1 + random.nextInt(random.nextBoolean() ? 20 : 400));
@@ -79,17 +83,21 @@ class OpenRunsProperties {
 
     private void begin(OpenSaga saga) {
         if (ofDecided.stream().noneMatch(one -> one.id == saga.id)) {
-            byte[] bytes = ("[" + saga.text + "]").getBytes(UTF_8);
+            
             Moment moment = new Moment(3, saga.sequence, -saga.sequence);
-            decided.add(PAYER, new Id128(0, saga.id), saga.partition, moment, bytes, 1, bytes.length - 1);
+            decided.add(Key.of(PAYER, new Id128(0, saga.id)), saga.partition, moment, new Sink(0).raw(saga.text.getBytes(UTF_8)));
             ofDecided.add(saga);
         }
     }
 
     private void end(OpenSaga saga) {
-        OpenTransfer first = decided.first(saga.partition, saga.sequence).orElseThrow();
-        assertEquals(saga, sagaOf(first, decided.bytes(first)));
-        assertTrue(decided.removeFirst(saga.partition, saga.sequence));
+        OpenEntry first = new OpenEntry();
+assertFalse(decided.first(saga.partition, saga.sequence, Key.of(PAYER, new Id128(1, saga.id)), first));
+assertTrue(decided.first(saga.partition, saga.sequence, Key.of(PAYER, new Id128(0, saga.id)), first));
+assertEquals(saga.text, new String(first.bytes(), first.start(), first.end() - first.start(), UTF_8));
+assertEquals(-saga.sequence, first.timeNanos());
+
+assertTrue(decided.removeFirst(saga.partition, saga.sequence));
         ofDecided.remove(saga);
     }
 
