@@ -21,6 +21,8 @@ public final class Directories {
     private static final Logger LOG = LoggerFactory.getLogger(Directories.class);
     private static final int STICKY = 1 << 9;
 
+    static final int DELETE_STEP_BYTES = 8 << 20;
+
     private Directories() {}
 
     /** Makes the names inside a directory durable. */
@@ -134,16 +136,24 @@ public final class Directories {
         sync(parent);
     }
 
-    /** Deletes and empties a file: a mapping would keep its blocks until the garbage collector finds it. */
-    static void deleteMapped(Path file) throws IOException {
-        try (FileChannel channel = FileChannels.open(file, StandardOpenOption.WRITE)) {
-            boolean isShared = isShared(file);
-            Files.delete(file);
-            if (!isShared) {
-                channel.truncate(0);
+    /**
+     * Cuts the end off a file, and deletes it once it is empty: a mapping would keep its blocks until the garbage
+     * collector finds it. Returns whether the file still exists.
+     */
+    static boolean deleteStep(Path file) throws IOException {
+        if (!isShared(file)) {
+            try (FileChannel channel = FileChannels.open(file, StandardOpenOption.WRITE)) {
+                channel.truncate(Math.max(0, channel.size() - DELETE_STEP_BYTES));
+                if (channel.size() > 0) {
+                    // Otherwise one commit of the file system's journal would free the blocks of many steps.
+                    channel.force(true);
+                    return true;
+                }
             }
         }
+        Files.delete(file);
         sync(file.getParent());
+        return false;
     }
 
     /** Whether a file has another name, as both children of a split have for the files of their parent. */

@@ -175,8 +175,8 @@ public final class FileDisk implements Disk, Closeable {
     }
 
     @Override
-    public void deleteMapped(String path) throws IOException {
-        Directories.deleteMapped(FileNames.file(root, path));
+    public boolean deleteStep(String path) throws IOException {
+        return Directories.deleteStep(FileNames.file(root, path));
     }
 
     @Override

@@ -107,8 +107,8 @@ public final class StoredDisk implements Disk {
     }
 
     @Override
-    public void deleteMapped(String path) throws IOException {
-        local.deleteMapped(path);
+    public boolean deleteStep(String path) throws IOException {
+        return local.deleteStep(path);
     }
 
     @Override

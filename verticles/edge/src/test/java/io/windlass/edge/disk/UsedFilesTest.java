@@ -57,10 +57,22 @@ class UsedFilesTest {
             disk.replace("parent/mapped", filled(LARGE, 2));
             Directories.share(root.resolve("parent"), root.resolve("child"), name -> false);
             disk.delete("parent/used");
-            disk.deleteMapped("parent/mapped");
+            assertFalse(disk.deleteStep("parent/mapped"));
             disk.replace("parent/new", filled(LARGE, 3));
             assertArrayEquals(filled(LARGE, 1), disk.read("child/used").orElseThrow());
             assertArrayEquals(filled(LARGE, 2), disk.read("child/mapped").orElseThrow());
+        }
+    }
+
+    @Test
+    void aLargeFileOfAnIndexIsFreedPartByPart() throws IOException {
+        try (FileDisk disk = FileDisk.open(root)) {
+            disk.replace("index/run", filled(2 * Directories.DELETE_STEP_BYTES + 1, 1));
+            assertTrue(disk.deleteStep("index/run"));
+            assertEquals(Directories.DELETE_STEP_BYTES + 1, Files.size(root.resolve("index/run")));
+            assertTrue(disk.deleteStep("index/run"));
+            assertFalse(disk.deleteStep("index/run"));
+            assertEquals(List.of(), disk.list("index"));
         }
     }
 

@@ -221,7 +221,10 @@ final class ArchivedTable {
             }
         } catch (IOException | RuntimeException e) {
             levels.abandonMerges();
-            deleteGarbage();
+            hasGarbage = true;
+            while (deleteGarbage()) {
+                // The merge may have failed for lack of space.
+            }
             if (levels.blame(e)) {
                 return true;
             }
@@ -236,10 +239,7 @@ final class ArchivedTable {
     /** Takes a step of the writes that precede a new file. They may fail as long as the filters fit in memory. */
     private boolean catchUp() throws IOException {
         try {
-            if (hasGarbage) {
-                deleteGarbage();
-            }
-            return flush() || (backlog() >= BACKLOG_MAX && merge());
+            return deleteGarbage() || flush() || (backlog() >= BACKLOG_MAX && merge());
         } catch (IOException e) {
             abandonFlush();
             hasWriteFailed = true;
@@ -291,13 +291,16 @@ final class ArchivedTable {
                 covered, runs().filter(IndexRun::isStored).toList());
     }
 
-    private void deleteGarbage() throws IOException {
+    /** Takes a step of deleting the files of replaced runs; false if there are none. */
+    private boolean deleteGarbage() throws IOException {
+        if (hasGarbage) {
+            files.listFiles();
+            hasGarbage = false;
+        }
         Stream<IndexRun> flushed = flush.stream().map(RunWriter::run);
-        files.keepOnly(
+        return files.deleteStep(
                 Stream.of(runs(), published.stream(), inUse.stream(), timed.unfinished(), others.unfinished(), flushed)
-                        .flatMap(some -> some)
-                        .toList());
-        hasGarbage = false;
+                        .flatMap(some -> some));
     }
 
     private Optional<IndexRun> filling(IndexLevels levels) {

@@ -9,9 +9,8 @@ import io.windlass.kernel.ports.DiskDraft;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +37,9 @@ final class IndexFiles {
     private final SealedFiles sealed;
     private final String directory;
     private final String table;
+    /** The listed files that are not known to be in use. */
+    private final TreeSet<String> unchecked = new TreeSet<>();
+
     private long begun;
 
     /** Whether the manifest may describe files beyond the present ones, which a replay writes again. */
@@ -214,24 +216,38 @@ final class IndexFiles {
         disk.move(drafts() + path.substring(directory.length()), path);
     }
 
-    /** Deletes the files of all other runs, and those that earlier processes have left. */
-    void keepOnly(List<IndexRun> runs) throws IOException {
+    /** Lists the files of all runs, also those that earlier processes have left, for {@link #deleteStep}. */
+    void listFiles() throws IOException {
         if (!hasDrafted) {
             disk.deleteTree(drafts());
         }
-        Set<String> kept = new HashSet<>(Set.of(path("manifest")));
-        for (IndexRun run : runs) {
-            kept.add(entryFile(run).path());
-            IntStream.range(0, run.filter().files()).forEach(file -> kept.add(filterPath(run, file)));
-        }
+        unchecked.clear();
         for (String name : disk.list(directory)) {
-            boolean isOwn = name.endsWith(SUFFIX)
-                    && Stream.of("-index-", "-timed-", "-other-").anyMatch(kind -> name.startsWith(table + kind));
-            if (isOwn && !kept.contains(directory + "/" + name)) {
-                cache.close();
-                disk.deleteMapped(directory + "/" + name);
+            if (name.endsWith(SUFFIX)
+                    && Stream.of("-index-", "-timed-", "-other-").anyMatch(kind -> name.startsWith(table + kind))) {
+                unchecked.add(directory + "/" + name);
             }
         }
+    }
+
+    /** Takes a step of deleting the listed files that are not of {@code runs}; false if none is left. */
+    boolean deleteStep(Stream<IndexRun> runs) throws IOException {
+        if (unchecked.isEmpty()) {
+            return false;
+        }
+        unchecked.remove(path("manifest"));
+        runs.forEach(run -> {
+            unchecked.remove(entryFile(run).path());
+            IntStream.range(0, run.filter().files()).forEach(file -> unchecked.remove(filterPath(run, file)));
+        });
+        if (unchecked.isEmpty()) {
+            return false;
+        }
+        cache.close();
+        if (!disk.deleteStep(unchecked.first())) {
+            unchecked.pollFirst();
+        }
+        return true;
     }
 
     private String drafts() {

@@ -68,9 +68,15 @@ public interface Disk extends ReadableDisk {
         delete(path);
     }
 
-    /** Like {@link #delete}, and frees the space even if the file is still {@link #mapped}. Nobody may read it. */
-    default void deleteMapped(String path) throws IOException {
+    /**
+     * Takes a short step of deleting a file, and frees its space even if it is still {@link #mapped}. Nobody may read
+     * it. A file system that frees a large file at once delays the log's syncs meanwhile.
+     *
+     * @return whether more steps remain
+     */
+    default boolean deleteStep(String path) throws IOException {
         unlink(path);
+        return false;
     }
 
     /**
