@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
@@ -39,6 +40,7 @@ public final class Tables {
     private final BitSet unsettled = new BitSet();
 
     private final BitSet unmeasured = new BitSet();
+    private final TableSource committed = committed(table -> {});
 
     /** The tables that have changed since the last {@link #trim}, and those that it has passed over. */
     private final BitSet busy = new BitSet();
@@ -90,15 +92,19 @@ public final class Tables {
 
     /** The committed rows. Followers and replay write to them directly. */
     public TableSource committed() {
-        return committed(new BitSet());
+        return committed;
     }
 
     /** The same; {@code used} collects the tables that are asked for, for {@link #version}. */
     public TableSource committed(BitSet used) {
+        return committed(table -> used.set(all.indexOf(table)));
+    }
+
+    private TableSource committed(Consumer<Table<?>> use) {
         return new TableSource() {
             @Override
             public <R> Rows<R> rows(RowType<R> type) {
-                used.set(all.indexOf(named(type)));
+                use.accept(named(type));
                 return typed(named(type).committed());
             }
 
@@ -300,7 +306,7 @@ public final class Tables {
         each(unmeasured, index -> {
             Table<?> table = all.get(index);
             memory[index] = table.memoryBytes();
-            rows.accept(table.type().name(), table.type().metered(committed()));
+            rows.accept(table.type().name(), table.type().metered(committed));
         });
         unmeasured.clear();
         return committedBytes.memoryBytes() + sum(memory);

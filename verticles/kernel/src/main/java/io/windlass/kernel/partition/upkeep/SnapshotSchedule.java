@@ -37,6 +37,11 @@ final class SnapshotSchedule {
 
     private static final long FRAMES_MIN = 10_000;
 
+    /** Single requests at their full rate make that many frames in seconds, so a younger snapshot allows more. */
+    private static final long YOUNG_NANOS = 60_000_000_000L;
+
+    private static final long YOUNG_FACTOR = 10;
+
     /** The pause after a failure before retention asks for a snapshot again. */
     private static final long RETRY_NANOS = 200_000_000;
 
@@ -50,6 +55,7 @@ final class SnapshotSchedule {
     private long bytes;
     private long events;
     private long frames;
+    private long madeNanos;
     private long newestBytes;
     private volatile int waiting;
     private boolean busy;
@@ -77,6 +83,7 @@ final class SnapshotSchedule {
         this.limits = limits;
         this.snapshots = snapshots;
         this.observer = observer;
+        this.madeNanos = world.clock().monotonicNanos() - YOUNG_NANOS;
     }
 
     /**
@@ -114,8 +121,10 @@ final class SnapshotSchedule {
 
     /** Makes a snapshot if it is time and none is being made, without the rows that files are about to hold. */
     void makeIfDue(Source source, Archivist archivist) {
-        long framesMax = Math.max(FRAMES_MIN, limits.snapshotEvents() / EVENTS_PER_FRAME);
-        boolean isTime = bytes >= limits.snapshotBytes() || events >= limits.snapshotEvents() || frames >= framesMax;
+        long age = world.clock().monotonicNanos() - madeNanos;
+        boolean isTime = bytes >= limits.snapshotBytes()
+                || events >= limits.snapshotEvents()
+                || frames >= framesMax(limits.snapshotEvents(), age);
         if (!isTime || bytes < growth(newestBytes)) {
             return;
         }
@@ -175,6 +184,7 @@ final class SnapshotSchedule {
         events = 0;
         frames = 0;
         long since = world.clock().monotonicNanos();
+        madeNanos = since;
         Snapshots.Subject subject = source.subject();
         SnapshotWriter writer = snapshots.writer(subject, tolerated);
         SteppedWork work = new SteppedWork(
@@ -197,6 +207,11 @@ final class SnapshotSchedule {
             world.readerLoop().execute(() -> snapshots.discard(path));
             make(source);
         }
+    }
+
+    /** The number of frames after which a snapshot of this age is replaced. */
+    static long framesMax(long snapshotEvents, long ageNanos) {
+        return Math.max(FRAMES_MIN, snapshotEvents / EVENTS_PER_FRAME) * (ageNanos < YOUNG_NANOS ? YOUNG_FACTOR : 1);
     }
 
     /** The minimum log growth, in bytes, after a snapshot of {@code newestBytes}. */
