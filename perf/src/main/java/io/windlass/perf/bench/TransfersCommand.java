@@ -80,6 +80,9 @@ final class TransfersCommand implements Runnable {
     @Option(names = "--description", description = "each transfer has one")
     private boolean isDescribed;
 
+    @Option(names = "--idempotency-key", description = "each transfer repeats its id in this header")
+    private boolean isKeyed;
+
     @Option(
             names = "--cross",
             paramLabel = "0..1|random",
@@ -122,6 +125,9 @@ final class TransfersCommand implements Runnable {
         }
         if (isBinary() && (isDescribed || isSpread || ids.equalsIgnoreCase("text"))) {
             throw new BenchException("--description, --spread and --ids text need --protocol http or json-batch");
+        }
+        if (isKeyed && !protocol.equals("http")) {
+            throw new BenchException("--idempotency-key needs --protocol http");
         }
         if (!via.isEmpty() && !isSpread) {
             throw new BenchException("--via needs --spread");
@@ -205,7 +211,7 @@ final class TransfersCommand implements Runnable {
         }
         return isBatch()
                 ? new BatchScript((out, number) -> transfers.write(out), batch, Long.MAX_VALUE)
-                : NumberedScript.transfers(transfers::next);
+                : isKeyed ? NumberedScript.keyedTransfers(transfers::next) : NumberedScript.transfers(transfers::next);
     }
 
     private boolean isTcc() {

@@ -28,7 +28,9 @@ public class SourceMutantsTest {
             new Planted(
                     "results told before the commit",
                     new SourceMutant(
-                            RUN, "builder.promise(new Stretch(outcomes, end));", "new Stretch(outcomes, end).keep();"),
+                            RUN,
+                            "builder.promise(new Stretch(outcomes, end, builder.next().sequence()));",
+                            "new Stretch(outcomes, end, builder.next().sequence()).keep();"),
                     "I13"),
             new Planted(
                     "a batch cut between two frames answers one command twice",
@@ -78,8 +80,8 @@ public class SourceMutantsTest {
                     "the stages ignore a frozen destination",
                     new SourceMutant(
                             WALLET + "ledger/StagedTransfers.java",
-                            "refusal.isPresent()",
-                            "refusal.filter(no -> no != WalletRejection.DESTINATION_FROZEN).isPresent()"),
+                            "if (refusal.isPresent())",
+                            "if (refusal.filter(no -> no != WalletRejection.DESTINATION_FROZEN).isPresent())"),
                     "I10"),
             new Planted(
                     "a packed transfer across partitions is done in one",

@@ -13,9 +13,13 @@ public final class Http {
     }
 
     static Buffer request(String method, String path, byte[] json, int length) {
-        byte[] head = ascii(
-                method + ' ' + path + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\nContent-Length: "
-                        + length + "\r\n\r\n");
+        return request(method, path, "", json, length);
+    }
+
+    /** {@code headers} are whole lines. */
+    static Buffer request(String method, String path, String headers, byte[] json, int length) {
+        byte[] head = ascii(method + ' ' + path + " HTTP/1.1\r\nHost: bench\r\n" + headers
+                + "Content-Type: application/json\r\nContent-Length: " + length + "\r\n\r\n");
         return Buffer.buffer(head.length + length).appendBytes(head).appendBytes(json, 0, length);
     }
 

@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 public final class NumberedScript implements Script {
     static final String TRANSFER_PATH = "/v1/wallet/balance-transfer";
 
+    private static final String ID = "\"transaction_id\":\"";
+
     private final long count;
     private final LongFunction<Buffer> requests;
     private long next;
@@ -20,6 +22,16 @@ public final class NumberedScript implements Script {
     /** Transfers without end, one in a request. */
     public static Script transfers(Supplier<String> bodies) {
         return new NumberedScript(Long.MAX_VALUE, number -> Http.request("POST", TRANSFER_PATH, bodies.get()));
+    }
+
+    /** The same with the id of each as its {@code Idempotency-Key} too. */
+    public static Script keyedTransfers(Supplier<String> bodies) {
+        return new NumberedScript(Long.MAX_VALUE, number -> {
+            String body = bodies.get();
+            int id = body.indexOf(ID) + ID.length();
+            String header = "Idempotency-Key: " + body.substring(id, body.indexOf('"', id)) + "\r\n";
+            return Http.request("POST", TRANSFER_PATH, header, Http.ascii(body), body.length());
+        });
     }
 
     @Override

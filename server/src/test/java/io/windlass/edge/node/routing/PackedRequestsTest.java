@@ -166,7 +166,11 @@ class PackedRequestsTest {
         Map<String, Reply> replies = new ConcurrentHashMap<>();
         Caller caller = Caller.node(0);
         node.run(() -> bodies.forEach(body -> singles.offer(
-                caller, body.getBytes(StandardCharsets.UTF_8), Optional.empty(), reply -> replies.put(body, reply))));
+                caller,
+                body.getBytes(StandardCharsets.UTF_8),
+                Optional.empty(),
+                Optional.empty(),
+                reply -> replies.put(body, reply))));
         return replies;
     }
 

@@ -69,6 +69,11 @@ class WalletMutantsTest {
                     new SourceMutant(WALLET + "runs/RunTransfers.java", "code == 0 ? -amount : 0", "-amount"),
                     "I5"),
             new Planted(
+                    "the payer of a Saga loses what the receiver has refused",
+                    new SourceMutant(
+                            WALLET + "runs/SagaStep.java", "code == 0 ? voucher.amount() : 0", "voucher.amount()"),
+                    "I5"),
+            new Planted(
                     "a run confirms a try that was refused",
                     new SourceMutant(
                             WALLET + "runs/TakeRun.java", "demand == Demand.TRY && code == 0", "demand == Demand.TRY"),

@@ -83,7 +83,13 @@ public final class JsonScanner {
         return text.isPresent() && texts.set(field, text.get());
     }
 
-    /** The same for a small object of strings, with different names. */
+    /** Moves over a plain string, and returns the offset of its text; else -1, and the position means nothing. */
+    public int plainText() {
+        int start = takes('"') ? at : -1;
+        return start >= 0 && nextStop() == '"' ? start : -1;
+    }
+
+    /** The same as {@link #text} for a small object of strings, with different names. */
     public boolean object(ItemTexts texts, int field) {
         Map<String, String> members = new TreeMap<>();
         for (char opener = '{'; members.size() < MEMBERS_MAX && takes(opener); opener = ',') {

@@ -43,6 +43,11 @@ public record BatchContext(Caller caller, List<String> path, Optional<Permission
                 : new BatchContext(caller, path, item, Optional.of(new BatchKey(text, isWithheld)));
     }
 
+    /** The context for reading the same items once more. */
+    public BatchContext again() {
+        return new BatchContext(caller, path, item, key.map(BatchKey::again));
+    }
+
     /** A request of the caller without fields. */
     public Request request(Published published) {
         return new ParsedRequest(caller.principal(), new Field<?>[0], new Object[0], published, Optional.empty());

@@ -39,6 +39,11 @@ public final class BatchKey {
         this.isWithheld = isWithheld;
     }
 
+    /** The same key before it has supplied any id. */
+    BatchKey again() {
+        return new BatchKey(text, isWithheld);
+    }
+
     /** The key as the ids have it. */
     public String text() {
         return text;

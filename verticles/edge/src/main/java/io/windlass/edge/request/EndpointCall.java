@@ -6,11 +6,13 @@ import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.KeyClaim;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.rule.CommandId;
@@ -85,6 +87,30 @@ public record EndpointCall<S>(
                                 () -> shown.accept(reply))
                         : shown);
         return Optional.empty();
+    }
+
+    /** Executes a request with the claim of its key, if it is valid, allowed and not audited; else returns false. */
+    public boolean submit(Request request, KeyClaim claim, Consumer<Reply> onReply) {
+        if (permission.refusal(request).isPresent()
+                || permission.isAudited(request)
+                || !(plan(request) instanceof Read.Good<Plan<S>> plan)) {
+            return false;
+        }
+        boolean mayRead = permission.mayRead(request);
+        service.callClaiming(
+                feature, plan.value(), claim, reply -> onReply.accept(mayRead ? reply : WithoutReadFields.of(reply)));
+        return true;
+    }
+
+    /** Whether requests submit commands, so that {@link #submit} may be called. */
+    public boolean submits() {
+        return endpoint.verb() instanceof Verb.Submit<S> || endpoint.verb() instanceof Verb.Run<S>;
+    }
+
+    private Read<Plan<S>> plan(Request request) {
+        return endpoint.verb() instanceof Verb.Submit<S> submit
+                ? submit.reader().read(request).then(intent -> Read.<Plan<S>>good(partitions -> Plan.submit(intent)))
+                : ((Verb.Run<S>) endpoint.verb()).reader().read(request);
     }
 
     private Consumer<Reply> withCursor(Request request, Consumer<Reply> onReply) {

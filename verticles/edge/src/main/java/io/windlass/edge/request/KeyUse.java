@@ -1,5 +1,8 @@
 package io.windlass.edge.request;
 
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
@@ -49,6 +52,21 @@ public record KeyUse(Optional<String> id, boolean isBatch, boolean isRepeatable)
         return endpoint.method() == Endpoint.Method.GET || endpoint.verb() instanceof Verb.Ask<?>
                 ? Optional.empty()
                 : Optional.of(new KeyUse(endpoint.id().map(Field::name), false, endpoint.isRepeatable()));
+    }
+
+    /**
+     * Whether the answer to a command that has carried its claim needs no further note. After any other answer the key
+     * is claimed alone, which finds out whose it is, and the request is executed again.
+     */
+    public static boolean isLast(Answer answer) {
+        if (answer instanceof Unavailable why) {
+            return why.reason() == Unavailable.Reason.NO_LEADER
+                    || why.reason() == Unavailable.Reason.LEADER_CHANGED
+                    || why.reason() == Unavailable.Reason.OUTCOME_UNKNOWN
+                    || why.reason() == Unavailable.Reason.FAILED;
+        }
+        return answer instanceof Answer.Accepted
+                || (answer instanceof Rejected no && no.rejection().isFinal());
     }
 
     /** Judges an attempt by the last note of its key. */

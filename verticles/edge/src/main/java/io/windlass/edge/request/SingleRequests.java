@@ -8,6 +8,8 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.KeyClaim;
+import io.windlass.kernel.packed.KeyClaims;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ public final class SingleRequests<S> {
     private final EndpointCall<S> item;
     private final Verb.Batch<S> verb;
     private final Map<Principal, TurnBatch> open = new HashMap<>();
+    private Optional<TurnBatch> last = Optional.empty();
     private int expected = 1;
 
     private SingleRequests(EndpointCall<S> item, Verb.Batch<S> verb) {
@@ -47,12 +50,20 @@ public final class SingleRequests<S> {
      * Takes a plain, valid and allowed request; false for any other.
      *
      * @param key its {@code Idempotency-Key}
+     * @param claim of that key, if it has to go with the command
      * @param onReply must not throw
      */
-    public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply) {
-        return item.service().knows(item.feature())
-                && open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller))
-                        .offer(body, key, onReply);
+    public boolean offer(
+            Caller caller, byte[] body, Optional<String> key, Optional<KeyClaim> claim, Consumer<Reply> onReply) {
+        return item.service().knows(item.feature()) && batchOf(caller).offer(body, key, claim, onReply);
+    }
+
+    /** Most requests of a turn have one principal, whose hash is slow. */
+    private TurnBatch batchOf(Caller caller) {
+        if (last.isEmpty() || !last.get().principal.equals(caller.principal())) {
+            last = Optional.of(open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller)));
+        }
+        return last.get();
     }
 
     /** Whether a request was not executed and has to be served alone, where it can wait or be routed again. */
@@ -65,29 +76,34 @@ public final class SingleRequests<S> {
     /** The requests of one principal. */
     private final class TurnBatch {
 
+        private final Principal principal;
         private final ItemPacker<S> packer;
         private final boolean readsAll;
         private final List<Consumer<Reply>> receivers = new ArrayList<>(expected);
 
         TurnBatch(Caller caller) {
+            principal = caller.principal();
             BatchContext context = BatchContext.of(caller, List.of(), item.permission());
             packer = ItemPacker.of(item.service(), verb, item.reader(), context, expected)
                     .orElseThrow();
             packer.outcomes().keepAnswers();
             readsAll = caller.principal().may(item.permission().rules().system(), Endpoint.Scope.READ, "");
-            Vertx.currentContext()
-                    .runOnContext(afterInput -> open.remove(caller.principal()).send());
+            Vertx.currentContext().runOnContext(afterInput -> send());
         }
 
-        boolean offer(byte[] body, Optional<String> key, Consumer<Reply> onReply) {
-            if (!packer.scanWhole(body, key)) {
+        boolean offer(byte[] body, Optional<String> key, Optional<KeyClaim> claim, Consumer<Reply> onReply) {
+            Optional<KeyClaims> claims = packer.packed().claims();
+            if ((claim.isPresent() && claims.isEmpty()) || !packer.scanWhole(body, key)) {
                 return false;
             }
+            claim.ifPresent(one -> claims.orElseThrow().set(receivers.size(), one));
             boolean mayRead = readsAll || item.permission().mayRead(packer.current());
             return receivers.add(mayRead ? onReply : reply -> onReply.accept(WithoutReadFields.of(reply)));
         }
 
         void send() {
+            open.remove(principal);
+            last = Optional.empty();
             if (!receivers.isEmpty()) {
                 expected = receivers.size();
                 item.service().callEach(item.feature(), packer.packed(), this::reply);

@@ -37,7 +37,8 @@ public final class Channels {
      */
     public boolean isFull(int to) {
         return letters.count() >= OPEN_MAX
-&& peers.word(Key.of(to), ChannelPeer.SENT, 0) - peers.word(Key.of(to), ChannelPeer.CONFIRMED, 0) >= OPEN_MAX;
+                && peers.word(Key.of(to), ChannelPeer.SENT, 0) - peers.word(Key.of(to), ChannelPeer.CONFIRMED, 0)
+                        >= OPEN_MAX;
     }
 
     /**

@@ -14,7 +14,7 @@ record RunPeer(int partition, long sent, long received, long open) {
     static final int SENT = 1;
     static final int RECEIVED = 2;
     static final int OPEN = 3;
-static final int WORDS = 4;
+    static final int WORDS = 4;
 
     record Layout(String name) implements RowType<RunPeer> {
         @Override

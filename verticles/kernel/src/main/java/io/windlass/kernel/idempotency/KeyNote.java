@@ -5,6 +5,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.packed.KeyClaim;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.MessageTypes;
@@ -34,7 +35,7 @@ import java.util.Optional;
  */
 @Message(value = 0x0F10, format = 5)
 public record KeyNote(Id128 key, int number, KeyState state, KeyAttempt attempt, List<String> answer)
-        implements RecordCommand<Rows<long[]>>, IdempotentCommand<Rows<long[]>> {
+        implements RecordCommand<Rows<long[]>>, IdempotentCommand<Rows<long[]>>, KeyClaim {
     /** The number of a note that is never logged, so that a full node answers it. */
     public static final int PEEK = -1;
 
@@ -70,7 +71,11 @@ public record KeyNote(Id128 key, int number, KeyState state, KeyAttempt attempt,
     public record KeyAttempt(long id, long timeMillis, List<Long> request) {}
 
     public static KeyNote parse(String text) {
-        return (KeyNote) TYPES.get(0).read(new Source(Base64.getDecoder().decode(text)));
+        return decode(new Source(Base64.getDecoder().decode(text)));
+    }
+
+    public static KeyNote decode(Source source) {
+        return (KeyNote) TYPES.get(0).read(source);
     }
 
     /** This note with another number. */
@@ -116,6 +121,11 @@ public record KeyNote(Id128 key, int number, KeyState state, KeyAttempt attempt,
         return count == 0
                 ? Outcome.answered(shown())
                 : new Outcome.Recalled<>(notes.lookUp(row(count - 1)).orElseThrow()[IdempotencyFeature.SEQUENCE]);
+    }
+
+    @Override
+    public Optional<Event<Rows<long[]>>> ifFirst(Rows<long[]> notes) {
+        return notes.contains(row(0)) ? Optional.empty() : Optional.of(new KeyNoted(this));
     }
 
     @Override

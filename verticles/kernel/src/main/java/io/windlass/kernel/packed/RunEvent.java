@@ -1,10 +1,10 @@
 package io.windlass.kernel.packed;
-import java.util.Optional;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.table.Key;
+import java.util.Optional;
 
 /**
  * An event of a protocol whose steps travel between two partitions in {@linkplain Run runs}. The

@@ -1,17 +1,17 @@
 package io.windlass.kernel.partition;
-import io.windlass.base.wire.Sink;
-import java.util.stream.IntStream;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.packed.RunEvent;
-import io.windlass.kernel.packed.Run;
 import io.windlass.kernel.packed.OutgoingRun;
-import io.windlass.kernel.rule.Moment;
-import java.util.List;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.partition.events.EventCodec;
 import io.windlass.kernel.ports.Consensus;
-import java.util.Arrays;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Collects the {@link RunEvent}s of the open frame. When that commits, their steps depart, and the commands that they

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.packed.ReadCommand;
@@ -73,11 +74,11 @@ record Intake(
         if (admitted.length == 0) {
             callbacks.<Runnable>safe(Runnable::run).accept(onDone);
         } else {
-            admit(
-                    feature,
-                    new PackedRun<>(hosted, packed, admitted, callbacks, onDone, clock.monotonicNanos()),
-                    full,
-                    phase);
+            PackedRun<S> run = new PackedRun<>(hosted, packed, admitted, callbacks, onDone, clock.monotonicNanos());
+            if (packed.hasClaims()) {
+                run.claimIn(hosts.of(new IdempotencyFeature(feature.group())));
+            }
+            admit(feature, run, full, phase);
         }
     }
 

@@ -1,13 +1,13 @@
 package io.windlass.kernel.partition;
-import io.windlass.base.wire.Sink;
-import io.windlass.kernel.packed.RunEvent;
-import io.windlass.kernel.packed.OpenFrame;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Event;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.kernel.packed.OpenFrame;
+import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
 
 /** The open frame as the commands of one {@link PackedRun} see it. */
-record RunFrame<S>(FrameBuilder builder,  PackedRun<S> run) implements OpenFrame<S> {
+record RunFrame<S>(FrameBuilder builder, PackedRun<S> run) implements OpenFrame<S> {
     @Override
     public Moment next() {
         return builder.next();
@@ -28,13 +28,11 @@ record RunFrame<S>(FrameBuilder builder,  PackedRun<S> run) implements OpenFrame
         builder.endEvent(businessEvent);
     }
 
-
-
     @Override
     public boolean addStep(RunEvent<S> step, Moment moment) {
         if (builder.room() <= 0 || !builder.addStep(step, moment)) {
-return false;
-}
+            return false;
+        }
         if (step.isBeginning()) {
             run.await(moment.sequence());
         }
@@ -42,7 +40,7 @@ return false;
     }
 
     @Override
-public boolean add(Event<S> event, Moment moment) {
+    public boolean add(Event<S> event, Moment moment) {
         boolean isAdded = builder.room() > 0 && builder.takes(event) && builder.add(event);
         if (isAdded) {
             builder.countBusiness(event, run.hosted().decided(), moment);

@@ -2,11 +2,13 @@ package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Uploads;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.KeyClaim;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.LoggedEvents;
@@ -41,6 +43,19 @@ public interface Service extends Published {
     /** Whether this node has the shared tables of a feature's group. */
     default boolean knows(Feature<?> feature) {
         return false;
+    }
+
+    /** Whether the packed commands of a feature may carry {@linkplain PackedCommands#claims claims} now. */
+    default boolean takesClaims(Feature<?> feature, boolean isBatch) {
+        return false;
+    }
+
+    /**
+     * Runs a plan whose first command carries the claim of its key. The answer is {@link KeyClaim#ALONE} if it cannot,
+     * and then nothing has changed. Call it only if the service {@link #takesClaims}.
+     */
+    default <S> void callClaiming(Feature<S> feature, Plan<S> plan, KeyClaim claim, Consumer<Reply> onReply) {
+        onReply.accept(Reply.of(KeyClaim.ALONE));
     }
 
     /**

@@ -2,6 +2,8 @@ package io.windlass.base.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.charset.StandardCharsets;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SinkTest {
@@ -20,5 +22,16 @@ class SinkTest {
             assertEquals(8, source.u8());
             assertEquals(0, source.remaining());
         }
+    }
+
+    @Test
+    void aDecimalHasTheDigitsOfItsNumber() {
+        LongStream powers = LongStream.iterate(1, power -> power * 10)
+                .limit(19)
+                .flatMap(power -> LongStream.of(power - 1, power, -power));
+        LongStream.concat(powers, LongStream.of(Long.MIN_VALUE, Long.MAX_VALUE, 1_234_567))
+                .forEach(number -> assertEquals(
+                        "x" + number,
+                        new String(new Sink(0).u8('x').decimal(number).toBytes(), StandardCharsets.US_ASCII)));
     }
 }

@@ -12,6 +12,7 @@ import io.windlass.kernel.record.StoredCodes;
  *   COMMANDS   commands to the end            answer: one reply each
  *   PACKED     kind u32 | tenant u32 | reads u8 | commands to the end    answer: their results
  *   ITEMS      items in the layout of their feature    answer: their outcomes
+ *   CLAIMS     count u32 | each: place u32, key note | a request of ITEMS, or of one of COMMANDS    answer: its own
  *   an empty answer: the node does not lead the partition, and nothing was executed
  *   LEADER     nothing     answer: the name of the node that does, empty if this one knows no other
  * </pre>
@@ -21,6 +22,9 @@ import io.windlass.kernel.record.StoredCodes;
  * @param feature the name of the feature that owns the commands
  */
 public record RequestHeader(Form form, int partition, String feature) {
+    /** The format that {@link Form#CLAIMS} came with. */
+    public static final int CLAIMS_FORMAT = 6;
+
     /** The type of the payload that follows the header. */
     public enum Form implements StoredCode {
         /** Commands in their canonical form, see {@link CommandCodec}. */
@@ -37,7 +41,10 @@ public record RequestHeader(Form form, int partition, String feature) {
         RELAY,
         /** Packed items of JSON requests, see {@link io.windlass.kernel.packed.ItemCodec}. */
         @Code(4)
-        ITEMS;
+        ITEMS,
+        /** Commands with the first notes of their keys, see {@link io.windlass.kernel.packed.KeyClaim}. */
+        @Code(5)
+        CLAIMS;
 
         private static final StoredCodes<Form> CODES = StoredCodes.of(Form.class);
     }

@@ -5,8 +5,8 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.events.Position;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The position of a batch: the highest one of each partition that it depends on. */
 public final class HighestPositions {
@@ -51,8 +51,8 @@ public final class HighestPositions {
     private String text() {
         highest.put(partition, sequence);
         highest.remove(NOWHERE);
-        return highest.entrySet().stream()
-                .map(one -> new Position(one.getKey(), one.getValue()).toString())
-                .collect(Collectors.joining(","));
+        StringJoiner text = new StringJoiner(",");
+        highest.forEach((in, at) -> text.add(new Position(in, at).toString()));
+        return text.toString();
     }
 }

@@ -17,6 +17,10 @@ import io.windlass.kernel.partition.Reply;
  * one on a worker and within the memory for replies.
  */
 record ReplySender(EndpointHandler<?> handler, HttpServerResponse response, long startNanos) {
+    ReplySender to(HttpServerResponse other) {
+        return new ReplySender(handler, other, startNanos);
+    }
+
     void send(Reply reply) {
         if (reply.answer() instanceof Answer.Accepted accepted) {
             JsonWriter.writeUpTo(accepted.document(), LargeReply.SMALL_BYTES)

@@ -1,14 +1,17 @@
 package io.windlass.edge.http.handler;
 
+import io.netty.buffer.ByteBuf;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.windlass.edge.overload.Shed;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.packed.KeyClaim;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -54,6 +57,15 @@ public final class BodyCollector implements Handler<Buffer> {
 
         /** Called if the body is refused; the receiver must respond now. */
         void refused(Problem why);
+
+        /**
+         * Tries to execute a request whose command carries the claim of its key.
+         *
+         * @param alone claims the key alone and passes the body on; to be called unless the request is answered
+         */
+        default void bodyWith(KeyClaim claim, byte[] bytes, Runnable alone) {
+            alone.run();
+        }
     }
 
     /** Creates a collector; {@link #begin} starts it. */
@@ -104,15 +116,22 @@ public final class BodyCollector implements Handler<Buffer> {
             }
         } else if (length + chunk.length() > limit.bytesMax()) {
             refuseSize();
+        } else if (length == 0 && isWholeArray(((BufferInternal) chunk).getByteBuf())) {
+            // Nearly every body comes in one piece, which Vert.x has copied already.
+            body = ((BufferInternal) chunk).getByteBuf().array();
+            length = body.length;
         } else if (length == 0 || reservation.isPresent() || tryReserve()) {
             int end = length + chunk.length();
             if (end > body.length) {
-                // Nearly every body comes in one piece.
                 body = Arrays.copyOf(body, Math.max(end, Math.min(2 * length, limit.bytesMax())));
             }
             chunk.getBytes(body, length);
             length = end;
         }
+    }
+
+    private static boolean isWholeArray(ByteBuf piece) {
+        return piece.hasArray() && piece.array().length == piece.readableBytes();
     }
 
     /**

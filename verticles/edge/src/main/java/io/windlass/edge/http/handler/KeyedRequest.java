@@ -1,7 +1,6 @@
 package io.windlass.edge.http.handler;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,7 +26,6 @@ import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -41,7 +39,6 @@ import io.windlass.kernel.idempotency.KeyNote.KeyState;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.table.Rows;
-import java.net.URLDecoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -55,8 +52,9 @@ import java.util.stream.Stream;
  * A write with an {@code Idempotency-Key}. Its handler admits the caller and collects the body as usual.
  *
  * <pre>
- *   body --> claim the key --logged--> the handler --> note the outcome --> answer
- *                 '--it has a note--> {@link KeyUse#judge}
+ *   body --> a command with an id carries the claim --the key is new--> answer
+ *     '----> claim the key --logged--> the handler --> note the outcome --> answer
+ *                  '--it has a note--> {@link KeyUse#judge}
  * </pre>
  *
  * <p>Used on the connection's event loop.
@@ -131,6 +129,11 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         return held;
     }
 
+    /** The response for an answer that needs no note. */
+    public HttpServerResponse unheld() {
+        return delegate.response();
+    }
+
     /** The body that {@link #collect} has passed on. */
     @Override
     public Future<Buffer> body() {
@@ -160,19 +163,24 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
     /** Passes the body on if the request is to be executed. */
     void guard(byte[] body, BodyCollector.Receiver receiver) {
         Caller caller = HttpGate.callerOf(connection()).orElseThrow();
-        String head = Stream.ofNullable(query())
-                .flatMap(query -> Stream.of(query.split("&", -1)))
-                .filter(parameter -> !parameter.startsWith(Credentials.TOKEN + "="))
-                .sorted()
-                .collect(Collectors.joining(
-                        "&", "", " " + EntityTags.condition(this).orElse("")));
+        String head = sortedQuery() + " " + EntityTags.condition(this).orElse("");
+
         boolean isLines = MediaTypes.isLines(this);
         Future<RequestPrint> printed = heavy.admit(
                 delegate,
                 body.length,
                 () -> new RequestPrint(use, key, head, body, isLines, isOrder()),
                 () -> receiver.refused(Problem.OVERLOADED));
-        then(printed, print -> new KeyClaim(caller, print, body, receiver).begin());
+        then(printed, print -> new KeyedAttempt(caller, print, body, receiver).begin());
+    }
+
+    private String sortedQuery() {
+        return query() == null
+                ? ""
+                : Stream.of(query().split("&", -1))
+                        .filter(parameter -> !parameter.startsWith(Credentials.TOKEN + "="))
+                        .sorted()
+                        .collect(Collectors.joining("&"));
     }
 
     /** Whether the request is a single one in money, whose id compares its values once more. */
@@ -180,18 +188,8 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         return notes.equals(IdempotencyFeature.MONEY) && use.id().isPresent() && !use.isBatch();
     }
 
-    private List<String> segments() {
-        return Stream.of(owner.map(feature -> feature.keyedPath(path()))
-                        .orElse(path())
-                        .split("/", -1))
-                .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), UTF_8))
-                .toList();
-    }
-
-    private static String text(Stream<Grant> grants) {
-        return grants.map(grant -> grant.system() + ":" + grant.action().word() + ":" + grant.prefix())
-                .sorted()
-                .collect(Collectors.joining("\n"));
+    private String keyedPath() {
+        return owner.isEmpty() ? path() : owner.get().keyedPath(path());
     }
 
     private <T> void then(Future<T> step, Consumer<T> next) {
@@ -200,36 +198,45 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
     }
 
     /** The steps of a request whose body has arrived. */
-    private final class KeyClaim {
+    private final class KeyedAttempt {
         private final Caller caller;
         private final RequestPrint print;
         private final byte[] body;
         private final BodyCollector.Receiver receiver;
-        private final String secret;
-        private final RetryChecks checks;
 
-        KeyClaim(Caller caller, RequestPrint print, byte[] body, BodyCollector.Receiver receiver) {
+        KeyedAttempt(Caller caller, RequestPrint print, byte[] body, BodyCollector.Receiver receiver) {
             this.caller = caller;
             this.print = print;
             this.body = body;
             this.receiver = receiver;
-            // An answer opens only with the same rights. An API key, which no node stores, hides it in backups.
+        }
+
+        /** An answer opens only with the same rights. An API key, which no node stores, hides it in backups. */
+        private String secret() {
             Principal sender = caller.principal();
             String apiKey = sender.kind() == Principal.Kind.KEY ? getHeader(HttpHeaders.AUTHORIZATION) : "";
-            this.secret = String.join("\n", key, apiKey, text(sender.grants().stream()));
-            this.checks = new RetryChecks(service, heavy, owner, caller, segments());
+            return String.join("\n", key, apiKey, KeyScope.text(sender.grants(), /* onlyPrefixed= */ false));
+        }
+
+        private RetryChecks checks() {
+            return new RetryChecks(service, heavy, owner, caller, KeyScope.decoded(keyedPath()));
         }
 
         void begin() {
             // A sender with prefixes has keys of its own, so that it cannot probe requests about other names.
             Principal sender = caller.principal();
-            String prefixes = text(
-                    sender.grants().stream().filter(grant -> !grant.prefix().isEmpty()));
-            String path = String.join("\0", checks.path());
-            String name = String.join("\n", sender.user().orElse(""), prefixes, method().name(), path, key);
+            String prefixes = KeyScope.text(sender.grants(), /* onlyPrefixed= */ true);
+            String name = String.join(
+                    "\n", sender.user().orElse(""), prefixes, method().name(), KeyScope.segments(keyedPath()), key);
             var attempt = new KeyNote.KeyAttempt(
                     ThreadLocalRandom.current().nextLong(), System.currentTimeMillis(), print.hashes());
-            claim(new KeyNote(Hashes.ofTenantText(caller.tenant(), name), 0, KeyState.BEGUN, attempt, List.of()), true);
+            KeyNote claim =
+                    new KeyNote(Hashes.ofTenantText(caller.tenant(), name), 0, KeyState.BEGUN, attempt, List.of());
+            if (use.id().isPresent()) {
+                receiver.bodyWith(claim, body, () -> Responder.attempt(held, () -> claim(claim, true)));
+            } else {
+                claim(claim, true);
+            }
         }
 
         private void claim(KeyNote claim, boolean isFirst) {
@@ -272,11 +279,11 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                 }
                 case PASS -> receiver.body(body);
                 case REPLAY ->
-                    then(heavy.run(last.bytes(), () -> KeptAnswer.decrypt(last, secret)), kept -> replay(last, kept));
+                    then(heavy.run(last.bytes(), () -> KeptAnswer.decrypt(last, secret())), kept -> replay(last, kept));
                 case MISMATCH ->
                     check(
                             isOrder() && print.hasHeadOf(last.attempt().request())
-                                    ? checks.isIdUsed(key, body)
+                                    ? checks().isIdUsed(key, body)
                                     : RetryChecks.NO,
                             isUsed -> passIf(isUsed, mismatch(last)));
                 case WAIT -> passIf(answerCheck.isPresent(), RUNNING);
@@ -318,7 +325,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         private void replay(KeyNote last, Optional<KeptAnswer> kept) {
             // The answer to a deletion has no data, and must outlast that deletion.
             Future<Boolean> erased = kept.filter(any -> !method().equals(HttpMethod.DELETE))
-                    .map(answer -> checks.isErased(notes, last.attempt().timeMillis(), answer.body()))
+                    .map(answer -> checks().isErased(notes, last.attempt().timeMillis(), answer.body()))
                     .orElse(RetryChecks.NO);
             check(erased, isErased -> {
                 if (!caller.isValid()) {
@@ -341,7 +348,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                 case BEGUN -> Future.succeededFuture();
                 case FREE, UNDECIDED -> note(claim.ended(state, List.of()), NOTE_RETRIES);
                 case ANSWERED ->
-                    heavy.run(answer.body().length(), () -> answer.encrypt(claim, secret))
+                    heavy.run(answer.body().length(), () -> answer.encrypt(claim, secret()))
                             .compose(lines -> note(claim.ended(state, lines), NOTE_RETRIES))
                             .onFailure(InternalErrors.HTTP::add);
             };

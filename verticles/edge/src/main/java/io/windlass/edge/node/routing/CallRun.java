@@ -38,7 +38,7 @@ record CallRun<S>(
                 way.attempt(() -> service.align(feature, callers().home(areAlike -> attempt(way), false)));
             } else if (Unavailable.SPLITTING.equals(reply.answer())) {
                 Runnable again = () -> attempt(onReply);
-                if (!service.isFounding(feature, again, onReply)) {
+                if (!submissions.isFounding(feature, again, onReply)) {
                     again.run();
                 }
             } else {

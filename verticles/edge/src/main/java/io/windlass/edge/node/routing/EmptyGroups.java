@@ -44,7 +44,7 @@ final class EmptyGroups {
                         read.accept(
                                 new EmptyGroupRun<>(service, callers, feature, state(feature), numbers.result(), reads),
                                 way);
-                    } else if (!service.isFounding(feature, again, way)) {
+                    } else if (!service.submissions().isFounding(feature, again, way)) {
                         again.run();
                     }
                 })));

@@ -1,5 +1,6 @@
 package io.windlass.edge.node.routing;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.cluster.codec.CommandCodec;
@@ -83,12 +84,14 @@ record ForwardDesk(
             return commands(feature, partition, source, onAnswer);
         }
         if (heading.form() == RequestHeader.Form.ITEMS) {
-            PackedItems<S> items = ((PackedFeature<S>) feature).readItems(relay.tables()::get, source);
-            int[] places = IntStream.range(0, items.count()).toArray();
-            OpenPacked<S> open = new OpenPacked<>(feature, forwarding, items, places);
-            decide(partition, open, open::outcomes, onAnswer);
+            decide(feature, partition, items(feature, source), onAnswer);
             return true;
         }
+        if (heading.form() == RequestHeader.Form.CLAIMS) {
+            claims(feature, partition, source, onAnswer);
+            return true;
+        }
+
         int number = source.u32();
         int tenant = source.u32();
         Packed.Caller caller = new Packed.Caller(tenant, source.u8() != 0);
@@ -115,20 +118,56 @@ record ForwardDesk(
         return packed.isPresent();
     }
 
+    private <S> PackedItems<S> items(Feature<S> feature, Source source) {
+        return ((PackedFeature<S>) feature).readItems(relay.tables()::get, source);
+    }
+
+    private <S> void decide(
+            Feature<S> feature, PartitionVerticle partition, PackedItems<S> items, Consumer<byte[]> onAnswer) {
+        OpenPacked<S> open = new OpenPacked<>(
+                feature, forwarding, items, IntStream.range(0, items.count()).toArray());
+        decide(partition, open, open::outcomes, onAnswer);
+    }
+
+    private <S> void claims(Feature<S> feature, PartitionVerticle partition, Source source, Consumer<byte[]> onAnswer) {
+        ForwardedClaims claims = ForwardedClaims.read(source);
+        if (RequestHeader.read(source).form() == RequestHeader.Form.ITEMS) {
+            PackedItems<S> items = items(feature, source);
+            claims.giveTo(items);
+            decide(feature, partition, items, onAnswer);
+            return;
+        }
+        ClaimingCommands<S> all = new ClaimingCommands<>(read(feature, source).orElseThrow(), claims.areSingle(), 0);
+        claims.giveTo(all);
+        int[] places = IntStream.range(0, all.count()).toArray();
+        Supplier<byte[]> replies = () -> {
+            Sink sink = new Sink(0);
+            IntStream.of(places).forEach(place -> forwarding.codecs().replies().write(all.reply(place), sink));
+            return sink.toBytes();
+        };
+        decide(partition, new OpenPacked<>(feature, forwarding, all, places), replies, onAnswer);
+    }
+
     private <S> boolean commands(
             Feature<S> feature, PartitionVerticle partition, Source source, Consumer<byte[]> onAnswer) {
+        Optional<ListedCommands<S>> open =
+                read(feature, source).map(commands -> new ListedCommands<>(feature, forwarding.codecs(), commands));
+        open.ifPresent(commands -> decide(partition, commands, commands::answer, onAnswer));
+        return open.isPresent();
+    }
+
+    /** Empty if this version does not know one of the commands. */
+    private <S> Optional<List<Command<S>>> read(Feature<S> feature, Source source) {
         CommandCodec<S> codec = forwarding.codecs().commands(feature);
         List<Command<S>> commands = new ArrayList<>();
         while (source.remaining() > 0) {
             Optional<Command<S>> command = codec.read(source);
             if (command.isEmpty()) {
-                return false;
+                return Optional.empty();
             }
             commands.add(command.get());
         }
-        ListedCommands<S> open = new ListedCommands<>(feature, forwarding.codecs(), commands);
-        decide(partition, open, open::answer, onAnswer);
-        return true;
+        return Optional.of(commands);
     }
 
     private void decide(

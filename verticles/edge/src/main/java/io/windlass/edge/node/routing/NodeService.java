@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.edge.cluster.codec.RequestHeader;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.Staleness;
 import io.windlass.kernel.answer.Document;
@@ -13,6 +14,7 @@ import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.KeyClaim;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
@@ -208,6 +210,18 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
+    public <S> void callClaiming(Feature<S> feature, Plan<S> plan, KeyClaim claim, Consumer<Reply> onReply) {
+        new PlanRun<>(feature, submissions(), Freshness.NEWEST, () -> false, onReply).start(plan, claim);
+    }
+
+    @Override
+    public boolean takesClaims(Feature<?> feature, boolean isBatch) {
+        return knows(feature)
+                && writes(RequestHeader.CLAIMS_FORMAT)
+                && (!isBatch || groups.of(feature).size() == 1);
+    }
+
+    @Override
     public long timeNanos() {
         return clock.epochNanos();
     }
@@ -226,7 +240,7 @@ public final class NodeService implements Service, RunService {
         Runnable again = () -> call(feature, verb, request, onReply);
         if (mayBeEmpty(feature) && EmptyGroupRun.serves(verb)) {
             empty.serve(feature, (run, way) -> run.call(verb, request, way), again, onReply);
-        } else if (!isFounding(feature, again, onReply)) {
+        } else if (!submissions().isFounding(feature, again, onReply)) {
             new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
         }
     }
@@ -316,7 +330,7 @@ public final class NodeService implements Service, RunService {
             callers.home().put(() -> refusal.accept(groups.starting(feature)));
             return true;
         }
-        return isFounding(feature, again, refusal);
+        return submissions().isFounding(feature, again, refusal);
     }
 
     @Override
@@ -332,7 +346,7 @@ public final class NodeService implements Service, RunService {
         }
     }
 
-    private Submissions submissions() {
+    Submissions submissions() {
         return new Submissions(groups, questions, forwarding);
     }
 
@@ -346,7 +360,7 @@ public final class NodeService implements Service, RunService {
                     (run, way) -> run.run(Read.good(inquiry), way),
                     () -> ask(feature, inquiry, onReply),
                     onReply);
-        } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
+        } else if (!submissions().isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
             way.attempt(() -> questions.ask(feature, inquiry, Freshness.NEWEST, way));
         }
@@ -370,19 +384,6 @@ public final class NodeService implements Service, RunService {
 
     private boolean mayBeEmpty(Feature<?> feature) {
         return open && !groups.home(feature).isThere();
-    }
-
-    boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
-        if (groups.isServed(feature.group())) {
-            return false;
-        }
-        // Creating a group needs every node, and an older one may not know the group.
-        if (forwarding.peers().lacks(MessageType.firstFormat(feature.events()))) {
-            callers.home().put(() -> refusal.accept(NodeReplies.tooNew()));
-            return true;
-        }
-        Runnable late = () -> refusal.accept(groups.starting(feature));
-        return groups.isFounding(feature, callers.home(), again, late);
     }
 
     /** Records a partition that is not hosted yet, so that refusals can name its failure. */

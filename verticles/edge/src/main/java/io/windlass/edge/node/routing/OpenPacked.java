@@ -70,6 +70,10 @@ final class OpenPacked<S> implements OpenCommands {
             return List.of(sink.toBytes(), frame.commands());
         }
         Sink sink = new Sink(HEADING_BYTES + places.length * USUAL_ITEM_BYTES);
+        if (packed.hasClaims()) {
+            new RequestHeader(RequestHeader.Form.CLAIMS, partition, feature.name()).write(sink);
+            ForwardedClaims.write(packed, places, sink);
+        }
         sent = ((PackedItems<S>) packed).codec(places);
         if (sent.isPresent()) {
             new RequestHeader(RequestHeader.Form.ITEMS, partition, feature.name()).write(sink);

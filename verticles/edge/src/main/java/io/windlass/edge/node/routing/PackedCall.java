@@ -8,6 +8,8 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.PlannedCommands;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.idempotency.KeyNote;
+import io.windlass.kernel.packed.KeyClaim;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Reply;
 import java.util.LinkedHashMap;
@@ -45,6 +47,10 @@ final class PackedCall<S> {
             home.put(() -> refuse(packed, Reply.of(Unavailable.SPLITTING), onDone));
             return;
         }
+        if (partitions.size() > 1 && packed.hasClaims()) {
+            home.put(() -> refuse(packed, Reply.of(KeyClaim.ALONE), onDone));
+            return;
+        }
         Optional<Plan<S>> before = before(edge);
         if (before.isEmpty()) {
             route(home, onDone);
@@ -61,13 +67,22 @@ final class PackedCall<S> {
     }
 
     /** The index of the partition that decides single requests, and the number of the other one that they await. */
-    private record Way(int partition, int awaited) {}
+    private record Way(int partition, int awaited) {
+        static final Way NONE = new Way(PackedCommands.NOBODY, 0);
+    }
+
+    private boolean hasKeyElsewhere(int index, int partition) {
+        return packed.hasClaims()
+                && packed.claims().orElseThrow().of(index).orElse(null) instanceof KeyNote note
+                && note.route().partition(partitions.size()).orElseThrow() != partition;
+    }
 
     /** Admits and sends single requests. Only those that need the same partitions share a delivery. */
     void startEach(IntConsumer onDone) {
         Map<Way, IntStream.Builder> ways = new LinkedHashMap<>();
         for (int i = 0; i < packed.count(); i++) {
-            Way way = new Way(decides(packed, i, partitions), packed.awaited(i));
+            int partition = decides(packed, i, partitions);
+            Way way = hasKeyElsewhere(i, partition) ? Way.NONE : new Way(partition, packed.awaited(i));
             ways.computeIfAbsent(way, any -> IntStream.builder()).add(i);
         }
         Admission admission = submissions.groups().home(feature).admission();
@@ -80,10 +95,16 @@ final class PackedCall<S> {
         }
         ways.forEach((way, members) -> {
             int[] indexes = members.build().toArray();
-            send(way.partition(), indexes, forwarding.callers().home(), () -> {
+            Runnable onEnded = () -> {
                 admission.leave(indexes.length);
                 IntStream.of(indexes).forEach(onDone);
-            });
+            };
+            if (way.equals(Way.NONE)) {
+                IntStream.of(indexes).forEach(index -> packed.answered(index, KeyClaim.ALONE, false));
+                onEnded.run();
+            } else {
+                send(way.partition(), indexes, forwarding.callers().home(), onEnded);
+            }
         });
     }
 

@@ -4,21 +4,27 @@ import io.windlass.base.retry.Backoff;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.KeyClaim;
+import io.windlass.kernel.packed.ReadCommand;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,6 +56,9 @@ final class PlanRun<S> {
     private boolean hasSubmitted;
     private long reservedBytes;
 
+    /** The claim of the request's key, until the first command has carried it. Nothing may change before that. */
+    private Optional<KeyClaim> claim = Optional.empty();
+
     /**
      * The reply to the newest routed command, which the client gets if the plan ends with its answer.
      */
@@ -78,6 +87,12 @@ final class PlanRun<S> {
         onReply.attempt(() -> run(plan.begin(partitions.size())));
     }
 
+    /** See {@link Service#callClaiming}. */
+    void start(Plan<S> plan, KeyClaim first) {
+        claim = Optional.of(first);
+        start(plan);
+    }
+
     /** An action goes through the mailbox, so that a long plan does not deepen the stack. */
     private void resume(Plan.Pending<S, Answer> step, Answer answer) {
         onReply.attempt(() -> {
@@ -102,7 +117,9 @@ final class PlanRun<S> {
     }
 
     private void run(Plan.Step<S, Answer> next) {
-        if (!(next instanceof Plan.Pending<S, Answer> step)) {
+        if (claim.isPresent() && !mayPrecedeClaim(next)) {
+            onReply.accept(Reply.of(KeyClaim.ALONE));
+        } else if (!(next instanceof Plan.Pending<S, Answer> step)) {
             Answer answer = next.answer();
             boolean isReplayed =
                     routed.filter(reply -> reply.isReplayedIn(answer)).isPresent();
@@ -121,6 +138,44 @@ final class PlanRun<S> {
         }
     }
 
+    private boolean mayPrecedeClaim(Plan.Step<S, Answer> next) {
+        return next instanceof Plan.Pending<S, Answer> step
+                && (step.action() instanceof Plan.Ask
+                        || (step.action() instanceof Plan.Submit<S> submit
+                                && carrier(submit.intent()).isPresent()));
+    }
+
+    /** The index of the partition that gets an intent's command as it is, if that command can carry a claim. */
+    private OptionalInt carrier(Verb.Intent<S> intent) {
+        Command<S> command = intent.command();
+        boolean isDirect = partitions.size() == 1
+                ? intent.spread().isEmpty() || !command.isAlwaysPlanned()
+                : intent.spread().isEmpty() && intent.route().target() == Route.Target.IDS;
+        return isDirect
+                        && !(command instanceof ReadCommand<?>)
+                        && !command.isLong()
+                        && !intent.route().isShared()
+                ? intent.route().partition(partitions.size())
+                : OptionalInt.empty();
+    }
+
+    /** Only a decision shows that the claim is logged, so the plan goes on after no other answer. */
+    private void carry(Verb.Intent<S> intent, Plan.Pending<S, Answer> step) {
+        var one = new ClaimingCommands<>(
+                List.of(intent.command()), true, carrier(intent).orElseThrow());
+        one.claims().orElseThrow().set(0, claim.orElseThrow());
+        claim = Optional.empty();
+        new PackedCall<>(feature, one, submissions).startEach(any -> {
+            Reply reply = one.reply(0);
+            if (reply.isAccepted() || reply.answer() instanceof Rejected) {
+                routed = Optional.of(reply);
+                answered(List.of(reply), step);
+            } else {
+                onReply.accept(reply);
+            }
+        });
+    }
+
     private void submit(Verb.Intent<S> intent, Plan.Pending<S, Answer> step) {
         if (submissions.groups().of(feature).size() != partitions.size()) {
             // The plan has grouped its work for the parents, and a route would lead to one child.
@@ -128,7 +183,9 @@ final class PlanRun<S> {
             return;
         }
         hasSubmitted = true;
-        if (intent.route().target() == Route.Target.INDEX
+        if (claim.isPresent()) {
+            carry(intent, step);
+        } else if (intent.route().target() == Route.Target.INDEX
                 && group.index(intent.route()).isPresent()) {
             submissions
                     .forwarding()
@@ -220,7 +277,8 @@ final class PlanRun<S> {
         Reply decisive = decisive(replies);
         if (NodeReplies.ELSEWHERE.equals(decisive.answer())) {
             // The request starts again on another node, unless it has changed something.
-            onReply.accept(hasSubmitted ? Reply.of(Unavailable.UNDER_WAY) : decisive);
+            Reply again = claim.isPresent() ? Reply.of(KeyClaim.ALONE) : decisive;
+            onReply.accept(hasSubmitted ? Reply.of(Unavailable.UNDER_WAY) : again);
             return;
         }
         replies.forEach(reply -> reply.positions().forEach(at -> positions.put(at.partition(), at)));

@@ -10,6 +10,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -160,5 +161,19 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
         } else {
             home.accept(reply);
         }
+    }
+
+    /** Defers or refuses a request, and returns true, if its group is not served yet. */
+    boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
+        if (groups.isServed(feature.group())) {
+            return false;
+        }
+        // Creating a group needs every node, and an older one may not know the group.
+        if (forwarding.peers().lacks(MessageType.firstFormat(feature.events()))) {
+            forwarding.callers().home().put(() -> refusal.accept(NodeReplies.tooNew()));
+            return true;
+        }
+        Runnable late = () -> refusal.accept(groups.starting(feature));
+        return groups.isFounding(feature, forwarding.callers().home(), again, late);
     }
 }

@@ -1,5 +1,4 @@
 package io.windlass.kernel.feature.contract;
-import io.windlass.kernel.packed.RunEvent;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.OpenFrame;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -106,7 +106,7 @@ final class CheckedFrame<S> implements OpenFrame<S> {
     /** Sometimes the frame is full, so that the command is decided alone. */
     @Override
     public boolean add(Event<S> event, Moment moment) {
-assertEquals(next(), moment);
+        assertEquals(next(), moment);
         if (live.log().size() % 50 == 49) {
             return false;
         }
@@ -122,7 +122,7 @@ assertEquals(next(), moment);
 
     @Override
     public boolean addStep(RunEvent<S> step, Moment moment) {
-return add(step, moment);
+        return add(step, moment);
     }
 
     private Outcome<S> ofObject(S state) {

@@ -14,7 +14,7 @@ import io.windlass.kernel.table.RowCursor;
  */
 public record AccountView(RowCursor row) {
     /** Creates a view that is not positioned on a row yet. */
-    static AccountView unset() {
+    public static AccountView unset() {
         return new AccountView(new RowCursor(AccountRow.ROWS));
     }
 

@@ -1,7 +1,7 @@
 package io.windlass.features.wallet.ledger;
-import io.windlass.base.wire.LittleEndian;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -287,6 +287,16 @@ public record Note(
             sink.text(reference().orElseThrow());
         }
         own.ifPresent(remark -> remark.write(sink));
+    }
+
+    /** Writes what follows the description in a note {@linkplain #of(String, Metadata) of a request}. */
+    public static void writeAfterDescription(Metadata metadata, Sink sink) {
+        if (metadata.isEmpty()) {
+            sink.u8(0);
+        } else {
+            metadata.write(sink);
+        }
+        sink.u8(DETAILS).u32(NO_DAY).u16(0);
     }
 
     /** Whether the encoded note at {@code at} has an original. */

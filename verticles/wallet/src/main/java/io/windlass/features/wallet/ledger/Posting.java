@@ -41,6 +41,16 @@ public record Posting(long handle, long posted, long held, long incoming, long p
         skips.write(sink, levels);
     }
 
+    /** Writes the posting that gives an account the balance {@code posted}, without making it. */
+    static void write(Wallets state, AccountView before, long posted, Sink sink) {
+        int levels = Skips.levels(before.version() + 1);
+        sink.u8(levels).u64(before.handle()).u64(posted).u64(before.held()).u64(before.incoming());
+        sink.u64(before.lastSequence());
+        if (levels > 0) {
+            state.skipsOf(before.handle(), levels).write(sink, levels);
+        }
+    }
+
     public static Posting read(Source source) {
         int levels = source.u8();
         long handle = source.u64();

@@ -30,8 +30,8 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
         int flags = tails.flags(tail);
         if ((flags & Transfer.NOTED) != 0) {
             Sink sink = tails.writeTransfer(tail, frame.beginEvent(WalletEvent.TRANSFER_NOTED));
-            Posting.of(state, source, -transfers.amounts[i], 0, 0).write(sink);
-            Posting.of(state, destination, transfers.amounts[i], 0, 0).write(sink);
+            Posting.write(state, source, transfers.balances[2 * i], sink);
+            Posting.write(state, destination, transfers.balances[2 * i + 1], sink);
         } else {
             int fromLevels = Skips.levels(source.version() + 1);
             int toLevels = Skips.levels(destination.version() + 1);

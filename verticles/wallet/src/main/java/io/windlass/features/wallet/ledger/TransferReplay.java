@@ -87,7 +87,7 @@ public final class TransferReplay {
         return transfer.note().original().isEmpty();
     }
 
-    /** Applies the events from {@code from} on, and returns the first that it leaves. A {@link Wallets#flush} is due. */
+    /** Applies the events from {@code from} on; returns the first that it leaves. A {@link Wallets#flush} is due. */
     public int apply(EncodedEvents events, int from) {
         int end = from;
         while (end < events.count() && places[end] != OTHER) {
@@ -106,7 +106,7 @@ public final class TransferReplay {
             int tenant = AccountRow.tenant(accounts.word(2 * i, AccountRow.PACKED));
             state.volumes.stage(tenant, transfers.currencies[i], transfers.amounts[i], events.timeNanos());
         }
-        
+
         return from + claimed - first;
     }
 

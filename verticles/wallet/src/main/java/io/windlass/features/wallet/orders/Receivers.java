@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.orders;
 
-import io.windlass.features.wallet.ledger.Arrival;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.table.TableSource;

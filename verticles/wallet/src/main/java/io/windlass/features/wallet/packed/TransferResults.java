@@ -4,13 +4,10 @@ import io.windlass.base.layout.ResultLayout;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.WalletRejection;
-import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.runs.SourceStepped;
 import io.windlass.features.wallet.saga.Begun;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.packed.PackedResults;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 
 /**

@@ -1,7 +1,7 @@
 package io.windlass.features.wallet.runs;
-import io.windlass.base.wire.LittleEndian;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
 
 /**
@@ -72,5 +72,4 @@ public enum Demand {
         LittleEndian.u64(out, at + NAME_AT + Long.BYTES, name.low());
         return at;
     }
-
 }

@@ -1,22 +1,19 @@
 package io.windlass.features.wallet.runs;
-import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.StepEvent;
-import io.windlass.features.wallet.ledger.StepAccount;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Posting;
-import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.StepEvent;
+import io.windlass.features.wallet.ledger.StepEvent.StepAccount;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Share;
-import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The receiver's partition has done what the payer's demanded, or has refused it.
@@ -53,10 +50,8 @@ public record DestinationStepped(
         voucher.write(sink);
     }
 
-
-
-@Override
-public long handle() {
+    @Override
+    public long handle() {
         return account.isPresent() ? account.get().handle() : Wallets.NOBODY;
     }
 
@@ -80,7 +75,7 @@ public long handle() {
         return demand == Demand.CREDIT && code == 0;
     }
 
-@Override
+    @Override
     public int receiver() {
         return link.other();
     }
@@ -119,8 +114,6 @@ public long handle() {
     public int shownType() {
         return demand.shownType;
     }
-
-
 
     @Override
     public Command<Wallets> cause(Wallets state) {

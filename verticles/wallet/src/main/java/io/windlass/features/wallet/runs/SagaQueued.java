@@ -1,19 +1,15 @@
 package io.windlass.features.wallet.runs;
-import io.windlass.kernel.packed.LinkedStep;
 
-import io.windlass.features.wallet.ledger.StepEvent;
-import io.windlass.features.wallet.ledger.StepAccount;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.packed.LinkedStep;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
-import java.util.function.Consumer;
 
 /**
  * A Saga of a batch has reserved its amount and joined an open run. It has the layout of {@link SagaStepped},

@@ -1,94 +1,42 @@
 package io.windlass.features.wallet.runs;
-import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.StepEvent;
-import io.windlass.features.wallet.ledger.StepAccount;
-import io.windlass.base.wire.Source;
-import io.windlass.features.wallet.standing.Skips;
-import io.windlass.base.wire.Sink;
-import io.windlass.kernel.packed.RunEvent;
-import io.windlass.kernel.packed.Run;
-import io.windlass.features.wallet.ledger.Reversals;
-import io.windlass.features.wallet.ledger.Posting;
-import java.util.Optional;
-import io.windlass.features.wallet.saga.OpenEntry;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.base.wire.LittleEndian;
-import java.util.List;
-import io.windlass.base.wire.Id128;
-import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.features.wallet.ledger.AccountView;
-import static io.windlass.base.wire.LittleEndian.zigzag;
-import static io.windlass.base.wire.LittleEndian.varint;
+
 import static io.windlass.base.wire.LittleEndian.u64;
 
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.LittleEndian;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Reversals;
+import io.windlass.features.wallet.ledger.StepEvent;
+import io.windlass.features.wallet.ledger.StepEvent.StepAccount;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.OpenEntry;
+import io.windlass.features.wallet.standing.Skips;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * A step of a Saga: what it does to the rows, and its compact form in the log. The stages reuse one for all steps, so
- * that they allocate nothing. Readers get the step as a {@link #record}.
- *
- * <p>The form names the account of its own partition by handle alone. The other account keeps its id, so that a
- * statement needs no second partition. Numbers without a width are varints.
- *
- * <pre>
- *   step u8 | handle u64 | posted (ZigZag) | held | incoming | previous | levels u8 | [skip links]
- *   here | other | previous step | transfer
- *   0 reserved   payee 16
- *   1 settled    payee 16 | rejection u8 | begun | its time u64 | verdict | time since begun, balance (ZigZag)
- *   2 credited   sequence of the demand | payer u64
- * </pre>
+ * A step of a Saga, and what it does to the rows. The stages reuse one for all steps, so that they allocate nothing.
+ * Readers get the step as a {@link #record}.
  */
-final class SagaStep implements StepEvent {
-    private static final int RESERVED = 0;
-    private static final int SETTLED = 1;
-    private static final int CREDITED = 2;
-
-    /** All that an event has besides its transfer. */
-    private static final int OTHER_BYTES_MAX = 256;
-
-    private final Voucher voucher = new Voucher();
-    private int kind;
-
+final class SagaStep extends CompactStep {
     /** Whether a reserved Saga joins an open run; else it gets a row of its own. */
     private boolean isQueued;
-
-    // The fields of its Posting and of its Link.
-    private long handle;
-    private long posted;
-    private long held;
-    private long incoming;
-    private long previousEvent;
-    private int levels;
-    private Skips skips = Skips.NONE;
-    private int here;
-    private int other;
-    private long previousStep;
-
-    /** The name of the payee in the payer's partition. */
-    private long payeeHigh;
-
-    private long payeeLow;
-
-    /** The handle of the payer in the payee's partition. */
-    private long payer;
-
-    /** The sequence of the other partition's step that it takes. */
-    private long cause;
-
-    // A settled Saga has its beginning, and the rest of the verdict.
-    private long begun;
-    private long begunNanos;
-    private int code;
-    private long verdictNanos;
-    private long payeeBalance;
 
     /** Holds the amount of a transfer, which is followed by the name of its payee. */
     SagaStep reserve(Wallets state, AccountView source, Sink open, int partition, boolean joinsRun, Moment moment) {
         setOpen(open.array(), 0, open.length());
         set(RESERVED, state, source, partition, moment);
-held += voucher.amount();
+        held += voucher.amount();
         isQueued = joinsRun;
         return this;
     }
@@ -97,7 +45,7 @@ held += voucher.amount();
     SagaStep credit(Wallets state, AccountView destination, Run run, int step, Moment moment) {
         voucher.moveTo(run.bytes(), run.body(step) + Demand.TAIL_AT, run.end(step));
         set(CREDITED, state, destination, run.sender(), moment);
-posted += voucher.amount();
+        posted += voucher.amount();
         cause = run.sequence(step);
         payer = u64(run.bytes(), run.body(step) + Demand.PAYER_AT);
         return this;
@@ -113,10 +61,10 @@ posted += voucher.amount();
         verdictNanos = run.timeNanos(step);
         payeeBalance = u64(run.bytes(), run.body(step) + Demand.BALANCE_AT);
         set(SETTLED, state, source, run.sender(), moment);
-held -= voucher.amount();
-posted -= code == 0 ? voucher.amount() : 0;
+        held -= voucher.amount();
+        posted -= code == 0 ? voucher.amount() : 0;
 
-return this;
+        return this;
     }
 
     private void setOpen(byte[] bytes, int from, int to) {
@@ -145,7 +93,7 @@ return this;
 
     private void set(int newKind, Posting account, Link link) {
         kind = newKind;
-handle = account.handle();
+        handle = account.handle();
         posted = account.posted();
         held = account.held();
         incoming = account.incoming();
@@ -209,40 +157,6 @@ handle = account.handle();
         return kind == CREDITED ? Demand.CREDIT.shownType : SourceStepped.Kind.of(kind).shownType;
     }
 
-    @Override
-    public void write(Sink sink) {
-        int at = sink.claim(OTHER_BYTES_MAX + voucher.size());
-        byte[] out = sink.array();
-        at = voucher.writeCompact(out, writeHead(out, at), kind != CREDITED);
-        if (kind == CREDITED) {
-            at = put(out, varint(out, at, cause), payer);
-        } else {
-            at = put(out, put(out, at, payeeHigh), payeeLow);
-        }
-        if (kind == SETTLED) {
-            out[at] = (byte) code;
-            at = varint(out, put(out, varint(out, at + 1, begun), begunNanos), cause);
-            at = zigzag(out, zigzag(out, at, verdictNanos - begunNanos), payeeBalance);
-        }
-        sink.rewind(at);
-    }
-
-    private int writeHead(byte[] out, int from) {
-        out[from] = (byte) kind;
-        int at = zigzag(out, put(out, from + 1, handle), posted);
-        at = varint(out, varint(out, varint(out, at, held), incoming), previousEvent);
-        out[at++] = (byte) levels;
-        for (int level = 0; level < levels; level++) {
-            at = put(out, at, skips.at(level));
-        }
-        return varint(out, varint(out, varint(out, at, here), other), previousStep);
-    }
-
-    private static int put(byte[] out, int at, long value) {
-        u64(out, at, value);
-        return at + Long.BYTES;
-    }
-
     /** Reads an event that stays in {@code frame}, all of which {@code body} reads. */
     void read(int type, Source body, byte[] frame) {
         readFields(body);
@@ -255,38 +169,6 @@ handle = account.handle();
         step.readFields(body);
         step.voucher.copyFrom(body);
         return step;
-    }
-
-    private void readFields(Source body) {
-        kind = body.u8();
-        handle = body.u64();
-        posted = body.zigzag();
-        held = body.varint();
-        incoming = body.varint();
-        previousEvent = body.varint();
-        levels = body.u8();
-        if (levels > 0) {
-            skips = Skips.read(body, levels);
-        }
-        here = (int) body.varint();
-        other = (int) body.varint();
-        previousStep = body.varint();
-        voucher.readCompact(body);
-        if (kind == CREDITED) {
-            cause = body.varint();
-            payer = body.u64();
-            return;
-        }
-        payeeHigh = body.u64();
-        payeeLow = body.u64();
-        if (kind == SETTLED) {
-            code = body.u8();
-            begun = body.varint();
-            begunNanos = body.u64();
-            cause = body.varint();
-            verdictNanos = begunNanos + body.zigzag();
-            payeeBalance = body.zigzag();
-        }
     }
 
     /** The step of a {@link #record}. */
@@ -331,7 +213,14 @@ handle = account.handle();
                 ? List.of(new Mark(begun, begunNanos, 0), new Mark(cause, verdictNanos, payeeBalance))
                 : List.of();
         return new SourceStepped(
-                SourceStepped.Kind.of(kind), kind == SETTLED ? code : 0, link, handle, account, payee(), voucher.copy(), marks);
+                SourceStepped.Kind.of(kind),
+                kind == SETTLED ? code : 0,
+                link,
+                handle,
+                account,
+                payee(),
+                voucher.copy(),
+                marks);
     }
 
     @Override
@@ -349,11 +238,11 @@ handle = account.handle();
     }
 
     @Override
-public boolean isQueued() {
-return isQueued;
-}
+    public boolean isQueued() {
+        return isQueued;
+    }
 
-int here() {
+    int here() {
         return here;
     }
 

@@ -1,31 +1,25 @@
 package io.windlass.features.wallet.runs;
-import io.windlass.features.wallet.ledger.StepEvent;
-import io.windlass.features.wallet.ledger.StepAccount;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Posting;
-import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.WalletEvent;
+import io.windlass.features.wallet.ledger.StepEvent;
+import io.windlass.features.wallet.ledger.StepEvent.StepAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.Begun;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The payer's partition has taken a step of a transfer to another partition.
@@ -111,10 +105,8 @@ public record SourceStepped(
         }
     }
 
-
-
-@Override
-public long handle() {
+    @Override
+    public long handle() {
         return payer;
     }
 
@@ -124,7 +116,9 @@ public long handle() {
             SagaStep.of(this, /* isQueued= */ false).stage(state, source, moment);
             return;
         }
-        state.crossings().runs().stage(this, link.other(), isBeginning() ? 0 : verdict().sequence(), moment);
+        state.crossings()
+                .runs()
+                .stage(this, link.other(), isBeginning() ? 0 : verdict().sequence(), moment);
         account.ifPresent(after -> source.post(after.posted(), after.held(), after.incoming(), moment.sequence()));
         RunTransfers open = RunTransfers.of(state);
         if (kind == Kind.TRIED) {
@@ -149,7 +143,7 @@ public long handle() {
         return kind == Kind.RESERVED || kind == Kind.SETTLED;
     }
 
-@Override
+    @Override
     public int receiver() {
         return isBeginning() || kind == Kind.DECIDED ? link.other() : 0;
     }
@@ -190,16 +184,16 @@ public long handle() {
 
     @Override
     public long firstResult() {
-return fromBalance();
-}
+        return fromBalance();
+    }
 
-@Override
-public long secondResult() {
-return verdict().balance();
-}
+    @Override
+    public long secondResult() {
+        return verdict().balance();
+    }
 
-@Override
-public Key outcomeKey(Wallets state) {
+    @Override
+    public Key outcomeKey(Wallets state) {
         return Key.of(state.nameOf(payer), voucher.id());
     }
 
@@ -240,8 +234,6 @@ public Key outcomeKey(Wallets state) {
                 ? new Answer.Accepted(Answer.Success.PENDING, new Begun(voucher.commandId(), moment))
                 : asShown().answer(state, moment);
     }
-
-
 
     @Override
     public Command<Wallets> cause(Wallets state) {

@@ -20,6 +20,9 @@
  * <p>From format 4 on, the log has the steps of a Saga in the compact form {@code SagaStepped}. From format 5 on,
  * a packed Saga begins with {@code SagaQueued}, and shares the row of its run instead of having its own.
  *
+ * <p>{@code SagaStep} has what each step of a Saga does. Leaders, followers and replay take the steps through {@code
+ * StagedSteps}, which writes the rows that they share once for a group. A single step is a group of one.
+ *
  * <p>Readers of the log get each event as the one that format 2 logs for the same step, see {@code
  * ReleasedEvents}. So statements, phases and public events know one form of a transfer.
  */

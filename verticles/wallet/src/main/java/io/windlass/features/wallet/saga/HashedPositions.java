@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.saga;
 
-import io.windlass.base.check.Invariant;
 import java.util.function.LongPredicate;
 
 /** Positions other than 0 by a hash, which several may share. A table with linear probing, at most half full. */

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.saga;
 
-
 /** A reusable view of an {@link OpenTransfer} and its bytes, which are valid until another one is read. */
 public final class OpenEntry {
     private long sequence;

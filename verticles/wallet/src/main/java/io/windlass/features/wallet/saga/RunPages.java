@@ -1,12 +1,12 @@
 package io.windlass.features.wallet.saga;
-import io.windlass.base.wire.Sink;
-import io.windlass.kernel.table.Rows;
-import io.windlass.kernel.table.RowCursor;
-import io.windlass.base.wire.LittleEndian;
-import io.windlass.kernel.table.Key;
-import io.windlass.base.check.Invariant;
-import java.util.Arrays;
 
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.LittleEndian;
+import io.windlass.base.wire.Sink;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowCursor;
+import io.windlass.kernel.table.Rows;
+import java.util.Arrays;
 
 /** The pages of {@link OpenRuns}, as a space of words. A position is the number of a word. */
 final class RunPages {
@@ -32,7 +32,7 @@ final class RunPages {
     }
 
     static long nextPage(long position) {
-        return page(position) + 1 << SHIFT;
+        return (page(position) + 1) << SHIFT;
     }
 
     /** The index of a word in the row of its page. */

@@ -1,14 +1,14 @@
 package io.windlass.features.wallet.saga;
-import io.windlass.features.wallet.ledger.WalletEvent;
-import io.windlass.features.wallet.ledger.Denial;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Debit;
+import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -59,7 +59,8 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
         Optional<WalletRejection> no = Debit.refusal(source, amount, transfer.currency(), transfer.note(), true)
                 .or(() -> state.reversals().refusal(wanted));
         if (no.isPresent()) {
-            return Outcome.logged(new TransferAcross(wanted, partition, isAwaited).refusal(Denial.of(no.get(), source)));
+            return Outcome.logged(
+                    new TransferAcross(wanted, partition, isAwaited).refusal(Denial.of(no.get(), source)));
         }
         Optional<Unavailable> full = state.crossings().refusal(partition);
         if (full.isPresent()) {

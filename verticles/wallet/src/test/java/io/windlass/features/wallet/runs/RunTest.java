@@ -100,8 +100,8 @@ class RunTest {
         RunPeers peers = new WalletState(run.tables().decided()).crossings().runs();
         for (int open = 1; open < 1 << 18; open++) {
             peers.stage(begun, 2, 0, entry.moment());
-}
-peers.flush();
+        }
+        peers.flush();
 
         has(wallet.transfer("t", in(1), in(2), "1.00"), "OVERLOADED");
         has(wallet.transfer("t", in(1), in(2), "1.00", "strategy", "tcc"), "OVERLOADED");

@@ -1,5 +1,4 @@
 package io.windlass.features.wallet.saga;
-import io.windlass.base.wire.Sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
@@ -83,21 +83,25 @@ class OpenRunsProperties {
 
     private void begin(OpenSaga saga) {
         if (ofDecided.stream().noneMatch(one -> one.id == saga.id)) {
-            
+
             Moment moment = new Moment(3, saga.sequence, -saga.sequence);
-            decided.add(Key.of(PAYER, new Id128(0, saga.id)), saga.partition, moment, new Sink(0).raw(saga.text.getBytes(UTF_8)));
+            decided.add(
+                    Key.of(PAYER, new Id128(0, saga.id)),
+                    saga.partition,
+                    moment,
+                    new Sink(0).raw(saga.text.getBytes(UTF_8)));
             ofDecided.add(saga);
         }
     }
 
     private void end(OpenSaga saga) {
         OpenEntry first = new OpenEntry();
-assertFalse(decided.first(saga.partition, saga.sequence, Key.of(PAYER, new Id128(1, saga.id)), first));
-assertTrue(decided.first(saga.partition, saga.sequence, Key.of(PAYER, new Id128(0, saga.id)), first));
-assertEquals(saga.text, new String(first.bytes(), first.start(), first.end() - first.start(), UTF_8));
-assertEquals(-saga.sequence, first.timeNanos());
+        assertFalse(decided.first(saga.partition, saga.sequence, Key.of(PAYER, new Id128(1, saga.id)), first));
+        assertTrue(decided.first(saga.partition, saga.sequence, Key.of(PAYER, new Id128(0, saga.id)), first));
+        assertEquals(saga.text, new String(first.bytes(), first.start(), first.end() - first.start(), UTF_8));
+        assertEquals(-saga.sequence, first.timeNanos());
 
-assertTrue(decided.removeFirst(saga.partition, saga.sequence));
+        assertTrue(decided.removeFirst(saga.partition, saga.sequence));
         ofDecided.remove(saga);
     }
 

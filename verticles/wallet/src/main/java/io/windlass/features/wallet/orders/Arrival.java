@@ -1,6 +1,11 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.orders;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.AccountRow;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.TableSource;
