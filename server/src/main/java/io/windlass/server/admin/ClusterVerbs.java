@@ -176,7 +176,10 @@ public final class ClusterVerbs extends Subcommand {
         String crossing = plan.containsKey("crossing_percent")
                 ? "\nrecent transfers that would cross: " + plan.getValue("crossing_percent") + "%"
                 : "";
-        return "\ntheir shares of the rows: " + joined(plan, "rows_percent", "%") + crossing
+        String ceiling = plan.containsKey("ceiling_percent")
+                ? "\ncomputed ceiling of the rate, against now: " + plan.getValue("ceiling_percent") + "%"
+                : "";
+        return "\ntheir shares of the rows: " + joined(plan, "rows_percent", "%") + ceiling + crossing
                 + (plan.getBoolean("helps") ? "\nthe split helps: " : "\nthe split does not help: ")
                 + plan.getString("reason");
     }

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.split.Division.Traffic;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -19,8 +20,8 @@ import java.util.stream.IntStream;
 record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes) implements Document {
     private static final int KEPT_PERCENT_MAX = 80;
 
-    /** A Saga costs about 4.5 local transfers, so with more of them a child works as hard as a parent without any. */
-    private static final int CROSSING_PERCENT_MAX = 25;
+    /** The time of the event loops for a Saga, in local transfers; the report's part {@code sagas} measures it. */
+    static final double SAGA_COST = 4.3;
 
     private record SplitAdvice(boolean helps, String reason) {}
 
@@ -32,6 +33,7 @@ record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean
         if (transfers() > 0) {
             out.number("sampled_transfers", transfers());
             out.number("crossing_percent", crossing());
+            out.number("ceiling_percent", ceiling());
         }
         SplitAdvice advice = advice();
         out.flag("helps", advice.helps);
@@ -59,6 +61,16 @@ record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean
         return percent(traffic.stream().mapToLong(Traffic::crossing).sum(), transfers());
     }
 
+    /** The rate of the children on machines of their own, in percent of that of their parents. */
+    private long ceiling() {
+        return Math.round(200 * work(Traffic::crossingNow) / work(Traffic::crossing));
+    }
+
+    /** The cost of the sampled transfers, in local ones. */
+    private double work(ToLongFunction<Traffic> sagas) {
+        return transfers() + (SAGA_COST - 1) * traffic.stream().mapToLong(sagas).sum();
+    }
+
     private SplitAdvice advice() {
         long largest = IntStream.range(0, rows.size() / 2)
                 .mapToLong(parent -> rows.get(2 * parent) + rows.get(2 * parent + 1))
@@ -71,7 +83,7 @@ record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean
         if (kept > KEPT_PERCENT_MAX) {
             return new SplitAdvice(false, "the largest partition would keep " + kept + "% of its size");
         }
-        if (crossing() <= CROSSING_PERCENT_MAX) {
+        if (transfers() == 0 || ceiling() > 100) {
             return new SplitAdvice(true, "the rows divide, so more processors or nodes can share the work");
         }
         return hasSpareNodes

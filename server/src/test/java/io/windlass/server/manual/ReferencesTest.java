@@ -100,8 +100,31 @@ class ReferencesTest {
                 + processors(report, "real transfers", "the same with a key, text ids and descriptions")
                 + processors(report, "single transfers by HTTP between", "single requests, three nodes together")
                 + processors(report, "transfers with 3 partitions", "the same with 3 partitions")
-                + busiestNode(report);
+                + busiestNode(report)
+                + ceilings(ManualPages.sagaCost());
         ManualPages.assertGenerated("sizing", "for 1,000,000 |\n|---|---:|---:|\n", rows);
+    }
+
+    private static String ceilings(double sagaCost) {
+        StringBuilder text = new StringBuilder("""
+
+                ## Partitions on their own machines
+
+                This is a **computed ceiling** for batches, against the rate of one partition. It gives each leader an
+                event loop of its own, and leaves out the network and the followers. With N partitions and a share S of
+                Sagas, it is N / (1 + S x (R - 1)). R is the cost of a Saga in local transfers, from the
+                [current figures](../../perf/results/current.md#wallet).
+
+                | partitions | random accounts: S = 1 - 1 / N | with affinities: S = 0.1 |
+                |---|---:|---:|
+                """);
+        for (int partitions : List.of(3, 6, 12)) {
+            text.append(row(
+                    String.valueOf(partitions),
+                    String.format(Locale.ROOT, "%.1f", partitions / (1 + (1 - 1.0 / partitions) * (sagaCost - 1))),
+                    String.format(Locale.ROOT, "%.1f", partitions / (1 + 0.1 * (sagaCost - 1)))));
+        }
+        return text.toString();
     }
 
     /** A row of Sizing, from the first processor time that follows {@code load} in the report. */

@@ -37,9 +37,10 @@ public record NodeCosts(List<NodeCost> nodes) {
         Map<String, Double> times = new TreeMap<>();
         times.put("server", seconds());
         times.put("busiest_loop", busiestLoop());
-        times.put("node1_loop", new NodeCosts(nodes.subList(0, 1)).busiestLoop());
+
         for (int i = 0; i < nodes.size(); i++) {
             times.put("node" + (i + 1), nodes.get(i).seconds());
+            times.put("node" + (i + 1) + "_loop", new NodeCosts(nodes.subList(i, i + 1)).busiestLoop());
             times.merge("busiest_node", nodes.get(i).seconds(), Math::max);
         }
         threads("").forEach(thread -> times.merge(group(thread.getKey()), thread.getValue(), Double::sum));

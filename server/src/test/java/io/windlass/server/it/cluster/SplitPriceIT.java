@@ -1,5 +1,6 @@
 package io.windlass.server.it.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
@@ -11,6 +12,10 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Splits;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +45,36 @@ class SplitPriceIT {
 
             Splits.split(node, "money", 2);
             price.has("/crossing_percent", "" + Math.round(100.0 * pay(node, "after") / (ACCOUNTS - 1)));
-            dryRun(node, "money", 4).has("/sampled_transfers", "" + 2 * (ACCOUNTS - 1));
+            Got again = dryRun(node, "money", 4).has("/sampled_transfers", "" + 2 * (ACCOUNTS - 1));
+            assertTrue(Integer.parseInt(price.at("/ceiling_percent")) < 100, "half of the transfers become Sagas");
+            assertTrue(Integer.parseInt(again.at("/ceiling_percent")) > 100, "half of them are Sagas already");
+            again.has("/helps", "true");
+        }
+    }
+
+    @Test
+    void theSizeOfBatchesDoesNotSkewTheSample() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "groups.money.partitions=2")) {
+            Client node = nodes.client(1);
+            int accounts = 200;
+            for (int i = 0; i < accounts; i++) {
+                node.put("/v1/accounts/a" + i, ACCOUNT).expect(201);
+            }
+            Random random = new Random(1);
+            for (int size : List.of(1_000, 3_000, 8_000)) {
+                String items = IntStream.range(0, size)
+                        .mapToObj(i -> Bodies.transfer(
+                                "a" + i % accounts,
+                                "a" + (i + 1 + random.nextInt(accounts - 1)) % accounts,
+                                "0.01",
+                                size + "-" + i))
+                        .collect(Collectors.joining(","));
+                node.post("/v1/transfers/batch", "{\"transfers\":[" + items + "]}")
+                        .expect(200);
+                Got price = dryRun(node, "money", 4).has("/helps", "true");
+                assertEquals(75, Double.parseDouble(price.at("/crossing_percent")), 8);
+                assertEquals(150, Double.parseDouble(price.at("/ceiling_percent")), 20);
+            }
         }
     }
 

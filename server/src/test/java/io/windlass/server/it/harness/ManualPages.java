@@ -42,4 +42,14 @@ public final class ManualPages {
         }
         assertTrue(wanted.equals(read(name)), name + ".md is stale: run this test with -Dwindlass.update=true");
     }
+
+    /** The time of the event loops for a transfer between partitions, in local ones, as the report has it. */
+    public static double sagaCost() throws IOException {
+        int ratioColumn = 5;
+        String row = Files.readAllLines(Project.root().resolve("perf/results/current.md")).stream()
+                .filter(line -> line.startsWith("| the event loop's time for a transfer between"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the report has no row for Sagas"));
+        return Double.parseDouble(row.split("\\|", -1)[ratioColumn]);
+    }
 }

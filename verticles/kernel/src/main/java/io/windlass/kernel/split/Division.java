@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -144,8 +145,9 @@ public final class Division<S> {
         return copied(types);
     }
 
-    /** A number of recent transfers, and of those among them that would cross partitions. */
-    public record Traffic(long transfers, long crossing) {}
+    /** A number of recent transfers, of those among them that would cross partitions, and of those that cross now. */
+    public record Traffic(
+            long transfers, long crossing, @Since(6) long crossingNow) {}
 
     private interface Estimate<S> {
         long rows(S state, TableSource source, Fork fork);

@@ -20,10 +20,13 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** Counts the newest transfers of a partition, and those that would cross in a group of so many {@code partitions}. */
+/** Samples the recent transfers of a partition, and those that would cross in a group of so many {@code partitions}. */
 public record SplitSample(int partitions) implements Lookup<Wallets, Division.Traffic> {
-    private static final int EVENTS_MAX = 500;
-    private static final int SKIPPED_MAX = 2_000;
+    /** A batch logs its local transfers before its Sagas end, so the sample is spread over many batches. */
+    private static final int RECENT_EVENTS = 100_000;
+
+    private static final int STRETCHES = 100;
+    private static final int STRETCH_EVENTS = 10;
 
     /** Whether a child takes the account at a place, from 0. */
     public static boolean takesAccount(Wallets state, int place, Fork fork) {
@@ -37,10 +40,20 @@ public record SplitSample(int partitions) implements Lookup<Wallets, Division.Tr
             IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
             List<LoggedEvents.Logged<Wallets>> events = new ArrayList<>();
             long last = log.newest().sequence();
-            long next = Math.max(log.ancestry().publishedAfter(), last - SKIPPED_MAX) + 1;
-            while (next <= last && events.size() < EVENTS_MAX) {
-                next = log.readOn(next, EVENTS_MAX - events.size(), isSkipped, events::add);
+            long first = Math.max(log.ancestry().publishedAfter(), last - RECENT_EVENTS) + 1;
+            long stride = Math.max(STRETCH_EVENTS, (last - first) / STRETCHES + 1);
+            for (long start = first; start <= last; start += stride) {
+                long end = Math.min(last + 1, start + STRETCH_EVENTS);
+                long next = start;
+                while (next < end) {
+                    next = log.readOn(next, (int) (end - next), isSkipped, logged -> {
+                        if (logged.moment().sequence() < end) {
+                            events.add(logged);
+                        }
+                    });
+                }
             }
+
             return state -> Lookup.done(found, count(state, events));
         });
     }
@@ -55,10 +68,15 @@ public record SplitSample(int partitions) implements Lookup<Wallets, Division.Tr
         Predicate<Id128> isStriped = name -> state.stripes().has(name) || due.contains(state.handleOf(name));
         return new Division.Traffic(
                 transfers.size(),
-                transfers.stream().filter(one -> crosses(state, one, isStriped)).count());
+                transfers.stream()
+                        .filter(one -> crosses(state, one, partitions, isStriped))
+                        .count(),
+                transfers.stream()
+                        .filter(one -> crosses(state, one, partitions / 2, state.stripes()::has))
+                        .count());
     }
 
-    private boolean crosses(Wallets state, Transfer transfer, Predicate<Id128> isStriped) {
+    private static boolean crosses(Wallets state, Transfer transfer, int partitions, Predicate<Id128> isStriped) {
         Route both = Route.of(
                 transfer.tenant(),
                 state.prefixes.routed(transfer.tenant(), transfer.from().text()),
