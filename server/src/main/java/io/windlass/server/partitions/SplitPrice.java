@@ -21,7 +21,7 @@ record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean
     private static final int KEPT_PERCENT_MAX = 80;
 
     /** The time of the event loops for a Saga, in local transfers; the report's part {@code sagas} measures it. */
-    static final double SAGA_COST = 4.3;
+    static final double SAGA_COST = 4.7;
 
     private record SplitAdvice(boolean helps, String reason) {}
 
