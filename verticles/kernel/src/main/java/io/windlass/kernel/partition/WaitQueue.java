@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.WaitingFeature;
 import io.windlass.kernel.packed.IncomingRun;
+import io.windlass.kernel.packed.PostponedItems;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.rule.Event;
@@ -10,6 +11,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,10 @@ final class WaitQueue {
     private final List<BooleanSupplier> obstacles = new ArrayList<>();
     private final Set<Object> sources = new HashSet<>();
     private final Set<Object> targets = new HashSet<>();
+
+    /** The subjects of the commands that wait, for each batch. */
+    private final Map<PostponedItems, PostponedItems> batches = new IdentityHashMap<>();
+
     private long bytes;
 
     WaitQueue(Limits limits) {
@@ -59,7 +65,7 @@ final class WaitQueue {
             return true;
         }
         Optional<BooleanSupplier> obstacle = Optional.empty();
-        if (sources.isEmpty() || Collections.disjoint(sources, feature.sources(one.command(), hosted.decided()))) {
+        if (commands.isEmpty() || !isBehind(one, feature)) {
             if (!(outcome instanceof Outcome.Logged<S> logged)) {
                 return false;
             }
@@ -73,12 +79,23 @@ final class WaitQueue {
             postpone(one);
             return true;
         }
-        sources.addAll(feature.sources(one.command(), hosted.decided()));
-        targets.addAll(feature.targets(one.command()));
+        List<?> taken = feature.sources(one.command(), hosted.decided());
+        List<?> given = feature.targets(one.command());
+        sources.addAll(taken);
+        targets.addAll(given);
+        batches.computeIfAbsent(one.postponed(), batch -> new PostponedItems()).add(taken, given);
         obstacle.ifPresent(obstacles::add);
         commands.add(one);
         bytes += one.bytes();
         return true;
+    }
+
+    /** Whether a waiting command has one of its sources, or is of its batch and must not be overtaken. */
+    private <S> boolean isBehind(WaitingCommand<S> one, WaitingFeature<S> feature) {
+        List<?> taken = feature.sources(one.command(), one.hosted().decided());
+        PostponedItems earlier = batches.get(one.postponed());
+        return !Collections.disjoint(sources, taken)
+                || (earlier != null && earlier.blocks(taken, feature.targets(one.command())));
     }
 
     private static void postpone(WaitingCommand<?> one) {
@@ -112,6 +129,7 @@ final class WaitQueue {
         obstacles.clear();
         sources.clear();
         targets.clear();
+        batches.clear();
         bytes = 0;
         return all;
     }
