@@ -276,7 +276,8 @@ public final class RequestReader {
 
     private Read<Request> values(Principal caller, Object[] raws, Optional<String> key, Optional<Origin> origin) {
         for (int i = 0; i < fields.length; i++) {
-            if (raws[i] == null) {
+            if (raws[i] == null || fields[i].isLeftOut(raws[i])) {
+                raws[i] = null;
                 Optional<Malformed> missing = fields[i].missing();
                 if (missing.isPresent()) {
                     return new Read.Bad<>(missing.get());

@@ -34,7 +34,9 @@ public record Field<T>(
         /** The field must be present. */
         REQUIRED,
         /** The field may be omitted. */
-        OPTIONAL
+        OPTIONAL,
+        /** The field may be omitted, and {@code null} means the same. */
+        NULLABLE
     }
 
     /** A field of the path. */
@@ -60,6 +62,16 @@ public record Field<T>(
     /** An optional field of the body. */
     public static <T> Field<T> optional(String name, FieldType<T> type, String example) {
         return new Field<>(name, Place.BODY, Presence.OPTIONAL, type, example, FieldType.INVALID_FIELD);
+    }
+
+    /** An optional field of the body that takes {@code null} for no value, as many serializers write it. */
+    public static <T> Field<T> nullable(String name, FieldType<T> type, String example) {
+        return new Field<>(name, Place.BODY, Presence.NULLABLE, type, example, FieldType.INVALID_FIELD);
+    }
+
+    /** Whether a raw value stands for an omitted field. */
+    public boolean isLeftOut(Object raw) {
+        return raw == FieldType.NULL && presence == Presence.NULLABLE;
     }
 
     /** Returns a copy that reports {@code code} when the field is missing. */
@@ -90,7 +102,7 @@ public record Field<T>(
 
     /** The error if a required field is missing. */
     public Optional<Malformed> missing() {
-        return presence == Presence.OPTIONAL
+        return presence != Presence.REQUIRED
                 ? Optional.empty()
                 : Optional.of(new Malformed(missingCode, name, name + " is required"));
     }

@@ -111,6 +111,29 @@ class OrderStoryTest {
         assertEquals(List.of("g 1.00 0.00", "g 3.00 0.00"), payments());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void anOrderFindsItsOwnLegsOfACartAndTheirRefunds(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        ended(() -> wallet.hold("a", BUYER, SELLER, "2.00", "reference", "o"));
+        ended(() -> wallet.hold("b", BUYER, FEES, "1.00", "reference", "p"));
+        List<Object> legs = List.of(capture("b", BUYER), capture("a", BUYER), hold("next", BUYER, "1.00"));
+        Map<String, Object> cart = Map.of("transaction_id", "g", "reference", "cart", "legs", legs);
+        has(ended(() -> wallet.call("POST /v1/transfers/group", cart)), "SUCCEEDED");
+
+        has(refund("g", "r", "leg", 1L, "amount", "0.50"), "SUCCEEDED");
+        has(refund("g", "s"), "SUCCEEDED");
+        wallet.checkRest();
+        wallet.split();
+
+        assertEquals(List.of("g 2.00 2.00", "r 0.50 0.00", "s 1.50 0.00"), payments());
+        assertEquals(List.of("a CAPTURED 0.00"), holds());
+        assertEquals(
+                5,
+                PartitionParityProperties.all(wallet, "GET /v1/transfers", "transfers", Map.of("reference", "cart"))
+                        .size());
+    }
+
     /** Format 4 gave no reference to the holds of a group, or to a refund. */
     private static Command<Wallets> inFormat4(Command<Wallets> command) {
         if (command instanceof HoldGroup group) {

@@ -32,7 +32,7 @@ public final class ReadRequest implements Request {
         ReadRequest request = new ReadRequest(tenant, shared);
         fields.forEach(field -> request.declared.add(field.name()));
         for (Field<?> field : fields) {
-            if (!raw.containsKey(field.name())) {
+            if (!raw.containsKey(field.name()) || field.isLeftOut(raw.get(field.name()))) {
                 if (field.missing().isPresent()) {
                     return new Read.Bad<>(field.missing().get());
                 }

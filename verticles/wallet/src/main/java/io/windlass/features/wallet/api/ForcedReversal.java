@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The rights to a forced reversal, which creates debt as an overdraft limit does. */
 final class ForcedReversal {
-    static final Field<Boolean> FIELD = Field.optional("force", FieldTypes.flag(), "false");
+    static final Field<Boolean> FIELD = Field.nullable("force", FieldTypes.flag(), "false");
     static final Access ACCESS = new Access.Raised(
             Endpoint.Scope.WRITE,
             Endpoint.Scope.OPERATE,

@@ -2,16 +2,23 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.api.LegsType.Wanted;
 import io.windlass.features.wallet.api.MoneyFlow.LegRoles;
+import io.windlass.features.wallet.history.Transaction;
+import io.windlass.features.wallet.history.TransferSearch;
+import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.HoldLookup;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.ExtendedDocument;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
@@ -43,6 +50,9 @@ final class GroupDraft implements Plan<Wallets> {
     /** The accounts that the holds name, which a capture need not repeat. */
     private final Map<Hold.Id, String> receivers = new HashMap<>();
 
+    /** The references of the holds. */
+    private final Map<Hold.Id, String> orders = new HashMap<>();
+
     private Optional<String> reference = Optional.empty();
 
     GroupDraft(Request request, List<Wanted> legs) {
@@ -65,7 +75,9 @@ final class GroupDraft implements Plan<Wallets> {
                     && holds.stream().anyMatch(one -> one.reference().isPresent())) {
                 return Plan.refuse(SEVERAL_ORDERS);
             }
-            return submit(divide(), partitions).recover(why -> countEveryLeg(why, partitions));
+            holds.forEach(found ->
+                    found.reference().ifPresent(text -> orders.put(found.hold().id(), text)));
+            return submitIfClear(partitions).recover(why -> countEveryLeg(why, partitions));
         });
     }
 
@@ -88,11 +100,32 @@ final class GroupDraft implements Plan<Wallets> {
         return leg.hold(request.tenant());
     }
 
+    /** An ambiguous group that an earlier release has booked still gets its first answer. */
+    private Step<Wallets, Answer> submitIfClear(int partitions) {
+        Read<List<Wanted>> divided = divide();
+        List<Wanted> kept = divided instanceof Read.Good<List<Wanted>> good ? good.value() : List.of();
+        return flow().ambiguous(kept)
+                .map(leg -> isIdUsed(payers(kept).get(0), partitions)
+                        .then(isUsed -> isUsed ? submit(divided, partitions) : Plan.refuse(unmarked(leg))))
+                .orElseGet(() -> submit(divided, partitions));
+    }
+
+    private static Malformed unmarked(Wanted leg) {
+        return new Malformed(
+                FieldType.INVALID_FIELD,
+                "legs[" + leg.index() + "].share",
+                "leg " + leg.index() + " is ambiguous: set share to true if it lowers the rest, or else to false");
+    }
+
+    private MoneyFlow flow() {
+        List<String> payees = legs.stream().map(this::receiver).toList();
+        return new MoneyFlow(
+                legs.stream().filter(leg -> Split.counts(leg.op())).toList(), leg -> payees.get(leg.index()));
+    }
+
     /** Without a rest all sizes are given, so any payer whose shares add up will do. */
     private Read<List<Wanted>> divide() {
-        List<String> payees = legs.stream().map(this::receiver).toList();
-        MoneyFlow flow = new MoneyFlow(
-                legs.stream().filter(leg -> Split.counts(leg.op())).toList(), leg -> payees.get(leg.index()));
+        MoneyFlow flow = flow();
         List<String> dividers = request.find(Split.TOTAL).isPresent() ? flow.dividers() : List.of();
         return dividers.stream()
                 .map(divider -> Split.of(request, legs, flow.roles(divider)))
@@ -113,6 +146,7 @@ final class GroupDraft implements Plan<Wallets> {
         boolean mayDiffer = why instanceof Malformed
                 || (why instanceof Rejected no && no.rejection() == WalletRejection.IDEMPOTENCY_MISMATCH);
         if (!mayDiffer
+                || legs.stream().anyMatch(Wanted::isMarked)
                 || !(Split.of(request, legs, LegRoles.ALL_SHARES) instanceof Read.Good<List<Wanted>> counted)
                 || counted.equals(divide())) {
             return Plan.refuse(why);
@@ -147,15 +181,56 @@ final class GroupDraft implements Plan<Wallets> {
         }
         Verb.Intent<Wallets> intent = ((Read.Good<Verb.Intent<Wallets>>) read).value();
         // The plan of the intent claims the id for idle payers, and a single partition would skip it.
-        return partitions == 1 && !idle.isEmpty()
+        Step<Wallets, Answer> submitted = partitions == 1 && !idle.isEmpty()
                 ? intent.spread().orElseThrow().apply(ONLY_PARTITION).begin(partitions)
                 : Plan.submit(intent);
+        return intent.command() instanceof HoldGroup group
+                ? submitted.then(answer -> withAmounts(answer, group, partitions))
+                : submitted;
     }
 
-    /** The holds that a group places keep its reference. */
+    /** The holds that a group places keep its reference, and a capture keeps that of its hold beside it. */
     private List<Wanted> referenced(List<Wanted> kept) {
         return kept.stream()
-                .map(leg -> leg.op() == HoldLeg.Op.HOLD ? leg.with(WalletFields.REFERENCE, reference.orElse("")) : leg)
+                .map(leg -> leg.with(WalletFields.REFERENCE, ownReference(leg).orElse("")))
                 .toList();
+    }
+
+    private Optional<String> ownReference(Wanted leg) {
+        return switch (leg.op()) {
+            case HOLD -> reference;
+            case CAPTURE ->
+                Optional.ofNullable(orders.get(hold(leg).key())).filter(text -> !reference.equals(Optional.of(text)));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Only the partition of a hold knows what a capture has moved. The success stands even if that cannot be read. */
+    private Step<Wallets, Answer> withAmounts(Answer answer, HoldGroup group, int partitions) {
+        if (!(answer instanceof Answer.Accepted done) || done.success() != Answer.Success.DONE) {
+            return Plan.done(answer);
+        }
+        WantedPayment wanted = new WantedPayment(
+                request,
+                group.first().from().text(),
+                id,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(WantedPayment.TRANSFER));
+        return new TransferSearch<>(
+                        wanted,
+                        new TransferEndpoints.ShowTransfer(),
+                        single -> Plan.done(answer),
+                        Optional.of(
+                                found -> Plan.done(Answer.done(new ExtendedDocument(done.document(), amounts(found))))))
+                .begin(partitions)
+                .recover(why -> Plan.done(answer));
+    }
+
+    private static Document amounts(Transaction group) {
+        List<Document> moved = group.legs().stream()
+                .map(part -> WalletDocuments.leg(part.leg(), part.transfer(), part.money()))
+                .toList();
+        return out -> out.list("legs", moved);
     }
 }

@@ -165,6 +165,6 @@ final class GroupEndpoint {
         CommandId hold = CommandId.of(wanted.text(WalletFields.LEG_HOLD));
         return wanted.op() == HoldLeg.Op.HOLD
                 ? new HoldLeg.Terms(hold, wanted.seconds(), "", false)
-                : new HoldLeg.Terms(hold, 0, wanted.text(WalletFields.PART), wanted.isFinal());
+                : new HoldLeg.Terms(hold, 0, Amounts.shortest(wanted.text(WalletFields.PART)), wanted.isFinal());
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** The amount that goes back from one leg of a group. */
 record LegAmount(long leg, String amount) implements NameHolder {
-    static final Field<List<LegAmount>> FIELD = Field.optional("legs", new Legs(), "[{\"leg\":0,\"amount\":\"5.00\"}]");
+    static final Field<List<LegAmount>> FIELD = Field.nullable("legs", new Legs(), "[{\"leg\":0,\"amount\":\"5.00\"}]");
 
     @Override
     public List<String> names() {
@@ -25,7 +25,7 @@ record LegAmount(long leg, String amount) implements NameHolder {
         public Read<List<LegAmount>> read(String name, Object raw) {
             return List.of().equals(raw)
                     ? Read.bad(INVALID_FIELD, name, "legs is empty: leave it out to reverse everything, or name a leg")
-                    : FieldTypes.list(new Item(), LegsType.LEGS_MAX).read(name, raw == NULL ? List.of() : raw);
+                    : FieldTypes.list(new Item(), LegsType.LEGS_MAX).read(name, raw);
         }
 
         @Override

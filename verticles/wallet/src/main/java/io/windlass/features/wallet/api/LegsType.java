@@ -57,6 +57,15 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             return (Boolean) values.getOrDefault(Split.REST.name(), false);
         }
 
+        /** Whether the caller has said that it is a share; empty if the caller has not said. */
+        Optional<Boolean> share() {
+            return Optional.ofNullable((Boolean) values.get(Split.SHARE.name()));
+        }
+
+        boolean isMarked() {
+            return share().isPresent();
+        }
+
         /** Whether its amount follows from that of the group. */
         boolean isRelative() {
             return isRest() || !text(Split.PERCENT).isEmpty();
@@ -84,10 +93,10 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     private static List<Field<?>> fields(HoldLeg.Op op) {
         FieldType<String> word = FieldTypes.choice(List.of(op.word()), Function.identity());
         List<Field<?>> all = new ArrayList<>();
-        all.add(op == HoldLeg.Op.TRANSFER ? Field.optional(OP, word, op.word()) : Field.body(OP, word, op.word()));
+        all.add(op == HoldLeg.Op.TRANSFER ? Field.nullable(OP, word, op.word()) : Field.body(OP, word, op.word()));
         all.addAll(ownFields(op));
         if (Split.counts(op)) {
-            all.addAll(List.of(Split.PERCENT, Split.REST));
+            all.addAll(List.of(Split.PERCENT, Split.REST, Split.SHARE));
         }
         if (op != HoldLeg.Op.VOID) {
             all.addAll(List.of(WalletFields.DESCRIPTION, WalletFields.METADATA));
@@ -135,7 +144,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
 
     private static Read<Wanted> leg(String name, int index, Object raw) {
         if (raw instanceof Map<?, ?> leg) {
-            Object word = leg.containsKey(OP) ? leg.get(OP) : HoldLeg.Op.TRANSFER.word();
+            Object word = leg.containsKey(OP) && leg.get(OP) != NULL ? leg.get(OP) : HoldLeg.Op.TRANSFER.word();
             for (HoldLeg.Op op : HoldLeg.Op.values()) {
                 if (op.word().equals(word)) {
                     return members("a leg with the op " + op.word(), FIELDS.get(op), leg)
@@ -166,7 +175,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             if (raw == null && field.missing().isPresent()) {
                 return new Read.Bad<>(field.missing().orElseThrow());
             }
-            if (raw != null) {
+            if (raw != null && !field.isLeftOut(raw)) {
                 Read<?> read = field.read(raw);
                 if (read instanceof Read.Bad<?> bad) {
                     return new Read.Bad<>(bad.why());

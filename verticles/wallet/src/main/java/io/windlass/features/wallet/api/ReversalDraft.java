@@ -5,8 +5,10 @@ import io.windlass.features.wallet.history.Transaction;
 import io.windlass.features.wallet.history.TransferSearch;
 import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.Reversals.RefundedPayment;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -30,9 +32,13 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +70,11 @@ final class ReversalDraft {
     private final Optional<Long> leg;
     private final int marks;
 
+    private int partitions;
+
+    /** The day on which the original counts, once it has been found. */
+    private LocalDate originalDay = LocalDate.MIN;
+
     private ReversalDraft(Request request) {
         this.request = request;
         this.tenant = request.tenant();
@@ -89,21 +100,26 @@ final class ReversalDraft {
                 draft.original,
                 request.find(WalletFields.PAID),
                 request.find(WalletFields.CAPTURED));
-        return ForcedReversal.checked(
-                request,
-                partitions -> new TransferSearch<>(
-                                wanted,
-                                new ReadPaid(),
-                                paid -> draft.unlessOrdered(paid, partitions),
-                                Optional.of(draft::ofParts))
-                        .begin(partitions));
+        return ForcedReversal.checked(request, partitions -> draft.begin(wanted, partitions));
+    }
+
+    private Step<Wallets, Answer> begin(WantedPayment wanted, int count) {
+        partitions = count;
+        return new TransferSearch<>(
+                        wanted, new ReadPaid(), paid -> unlessOrdered(paid, count), Optional.of(this::ofParts))
+                .begin(count);
     }
 
     /**
      * A transfer that has moved money, with the stripes that its partition has of both accounts.
      */
     private record Paid(
-            Transfer transfer, Currency money, int partition, Optional<Stripe> payer, Optional<Stripe> receiver) {}
+            Transfer transfer,
+            Currency money,
+            int partition,
+            Optional<Stripe> payer,
+            Optional<Stripe> receiver,
+            @Since(6) long bookedAtNanos) {}
 
     private record ReadPaid() implements TransferSearch.Reader<Optional<Paid>> {
         @Override
@@ -117,7 +133,8 @@ final class ReversalDraft {
                     state.currency(transfer.currency()),
                     state.heritage().partition(moment),
                     state.stripes().find(transfer.from().name()),
-                    state.stripes().find(transfer.to().name())));
+                    state.stripes().find(transfer.to().name()),
+                    moment.timeNanos()));
         }
     }
 
@@ -175,6 +192,7 @@ final class ReversalDraft {
             return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
         }
         Transfer transfer = paid.get().transfer;
+        originalDay = dayOf(transfer, paid.get().bookedAtNanos);
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
         return single(transfer, paid.get().money, reversed, reversal -> route(paid.get(), reversal));
     }
@@ -205,6 +223,7 @@ final class ReversalDraft {
             return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
 
+        originalDay = dayOf(found.head().transfer(), found.moment().timeNanos());
         Optional<String> to = request.find(WalletFields.PAID);
         List<Transaction.Part> parts = found.legs().stream()
                 .filter(part -> leg.orElse((long) part.leg()) == part.leg())
@@ -250,13 +269,15 @@ final class ReversalDraft {
                         .datedBy(request)
                         .marked(marks)
                         .reversing(Optional.of(reversed)));
-        return Plan.submit(GuardedRequest.of(
-                Catalog.of(request),
+        return submit(
                 reversal,
-                new Verb.Intent<>(
-                        router.apply(reversal),
-                        new NotedTransfer(reversal),
-                        partition -> new TransferAcross(reversal, partition, true))));
+                GuardedRequest.of(
+                        Catalog.of(request),
+                        reversal,
+                        new Verb.Intent<>(
+                                router.apply(reversal),
+                                new NotedTransfer(reversal),
+                                partition -> new TransferAcross(reversal, partition, true))));
     }
 
     /**
@@ -282,9 +303,35 @@ final class ReversalDraft {
                 legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
         }
-        return Plan.submit(new GroupIntent(
-                        Catalog.of(request), id, legs.stream().map(this::route).toList(), List.of(), true)
-                .ofTransfers(legs));
+        return submit(
+                legs.get(0),
+                new GroupIntent(
+                                Catalog.of(request),
+                                id,
+                                legs.stream().map(this::route).toList(),
+                                List.of(),
+                                true)
+                        .ofTransfers(legs));
+    }
+
+    private static LocalDate dayOf(Transfer payment, long bookedAtNanos) {
+        return payment.note()
+                .valueDate()
+                .orElse(LocalDate.ofInstant(Instant.EPOCH.plusNanos(bookedAtNanos), ZoneOffset.UTC));
+    }
+
+    /** Refuses a value date before that of the original, unless an earlier release has booked it. */
+    private Step<Wallets, Answer> submit(Transfer first, Verb.Intent<Wallets> intent) {
+        if (first.note().valueDate().filter(originalDay::isAfter).isEmpty()) {
+            return Plan.submit(intent);
+        }
+        return new RemotePayers.FindUse(first.from().name(), id.value())
+                .inAny(partitions)
+                .then(isRetry -> isRetry
+                        ? Plan.submit(intent)
+                        : invalid(
+                                WalletFields.VALUE_DATE,
+                                "a reversal cannot count before its original, on " + originalDay));
     }
 
     /** Reverses the named amounts of several legs. */
@@ -318,7 +365,14 @@ final class ReversalDraft {
         boolean isFirstLeg = note.hasDetails() || note.hasText();
         Optional<String> reference = transfer.note().reference().filter(any -> isFirstLeg);
         return new Transfer(
-                id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note.referenced(reference));
+                id,
+                tenant,
+                transfer.to(),
+                transfer.from(),
+                units,
+                transfer.currency(),
+                note.referenced(reference)
+                        .ofLeg(Remark.of("", Metadata.NONE, transfer.note().ownReference())));
     }
 
     private static Step<Wallets, Answer> invalid(Field<?> field, String detail) {

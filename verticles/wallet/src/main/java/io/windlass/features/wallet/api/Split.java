@@ -23,15 +23,17 @@ import java.util.stream.Stream;
 
 /** Divides the amount of a group among its transfers and captures, by the largest remainder method. */
 final class Split {
-    static final Field<String> TOTAL = Field.optional("amount", Amounts.text(), "30.00");
-    static final Field<String> CURRENCY = Field.optional("currency", WalletFields.CURRENCY.type(), "USD");
-    static final Field<String> PERCENT = Field.optional("percent", Amounts.text(), "2.9");
-    static final Field<Boolean> REST = Field.optional("rest", FieldTypes.flag(), "true");
+    static final Field<String> TOTAL = Field.nullable("amount", Amounts.text(), "30.00");
+    static final Field<String> CURRENCY = Field.nullable("currency", WalletFields.CURRENCY.type(), "USD");
+    static final Field<String> PERCENT = Field.nullable("percent", Amounts.text(), "2.9");
+    static final Field<Boolean> REST = Field.nullable("rest", FieldTypes.flag(), "true");
+    static final Field<Boolean> SHARE = Field.nullable("share", FieldTypes.flag(), "true");
 
     private final int tenant;
     private final long total;
     private final Currency money;
     private final List<Wanted> legs;
+    private final boolean hasMarks;
 
     /** The exact amount of each leg in minor units, and the rounded one. */
     private final BigDecimal[] shares;
@@ -43,6 +45,7 @@ final class Split {
         this.total = total;
         this.money = money;
         this.legs = legs;
+        this.hasMarks = legs.stream().anyMatch(Wanted::isMarked);
         this.shares = new BigDecimal[legs.size()];
         this.units = new long[legs.size()];
     }
@@ -66,8 +69,9 @@ final class Split {
     /** The legs with their amounts, without those that get nothing. */
     static Read<List<Wanted>> of(Request request, List<Wanted> legs, LegRoles roles) {
         if (request.find(TOTAL).isEmpty()) {
-            return request.find(CURRENCY).isPresent() || legs.stream().anyMatch(Wanted::isRelative)
-                    ? invalid("amount", "percent, rest and currency need the amount of the group")
+            return request.find(CURRENCY).isPresent()
+                            || legs.stream().anyMatch(leg -> leg.isRelative() || leg.isMarked())
+                    ? invalid("amount", "percent, rest, share and currency need the amount of the group")
                     : Read.good(legs);
         }
         List<String> codes = Stream.concat(
@@ -108,17 +112,20 @@ final class Split {
             return invalid(
                     "legs",
                     "an account funds the payer of the rest and also pays a third party, so the rest is unclear:"
-                            + " give each leg an amount, and the group none");
+                            + " mark each leg with share");
         }
         for (List<Wanted> ofPayer : passedOn.values()) {
-            if (ofPayer.stream().anyMatch(Wanted::isRest) || sum(ofPayer).compareTo(BigDecimal.valueOf(total)) > 0) {
+            List<Wanted> capped = ofPayer.stream()
+                    .filter(leg -> leg.isRelative() || !leg.isMarked())
+                    .toList();
+            if (ofPayer.stream().anyMatch(Wanted::isRest) || sum(capped).compareTo(BigDecimal.valueOf(total)) > 0) {
                 return invalid(
-                        "legs", "only one leg takes the rest, and nobody pays more than the amount of the group");
+                        "legs", "only one share takes the rest, and nobody pays more than the amount of the group");
             }
-            // A payer's legs are rounded together, so that it pays no odd cent twice.
+            // Without marks a payer's legs are rounded together, so that it pays no odd cent twice.
             String payer = ofPayer.get(0).text(WalletFields.FROM);
             List<Wanted> own = paying.stream()
-                    .filter(leg -> leg.text(WalletFields.FROM).equals(payer))
+                    .filter(leg -> !hasMarks && leg.text(WalletFields.FROM).equals(payer))
                     .toList();
             round(Stream.concat(own.stream(), ofPayer.stream()).toList());
             own.forEach(leg -> shares[leg.index()] = BigDecimal.valueOf(units[leg.index()]));
@@ -129,7 +136,7 @@ final class Split {
             return invalid(
                     "legs",
                     "the legs must add up to the amount of the group; one of them may take the rest."
-                            + " Money that a receiver passes on does not count");
+                            + " Mark with share which legs count");
         }
         takers.forEach(leg -> shares[leg.index()] = rest);
         round(paying);
@@ -154,7 +161,10 @@ final class Split {
         return some.stream().map(leg -> shares[leg.index()]).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** Rounds down, then gives the units that the sum lacks to the largest fractions; of equal ones, to the earlier. */
+    /**
+     * Rounds down, then gives the units that the sum lacks to the largest fractions. Of equal ones the earlier wins,
+     * or with marks the one whose accounts sort first.
+     */
     private void round(List<Wanted> some) {
         long missing = sum(some).setScale(0, RoundingMode.HALF_UP).longValue();
         for (Wanted leg : some) {
@@ -162,11 +172,11 @@ final class Split {
             missing -= units[leg.index()];
         }
         some.stream()
-                .map(Wanted::index)
-                .sorted(Comparator.comparing(
-                        i -> shares[i].remainder(BigDecimal.ONE).negate()))
+                .sorted(Comparator.comparing((Wanted leg) ->
+                                shares[leg.index()].remainder(BigDecimal.ONE).negate())
+                        .thenComparing(leg -> hasMarks ? leg.names().toString() : ""))
                 .limit(missing)
-                .forEach(i -> units[i]++);
+                .forEach(leg -> units[leg.index()]++);
     }
 
     private List<Wanted> divided() {

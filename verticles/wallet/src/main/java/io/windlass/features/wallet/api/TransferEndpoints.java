@@ -118,7 +118,7 @@ final class TransferEndpoints {
                             WalletFields.VALUE_DATE),
                     Optional.of(WalletFields.REVERSAL_ID),
                     new Verb.Run<>(
-                            WalletResults.TRANSFER,
+                            WalletResults.REVERSAL,
                             List.of(Answer.Success.DONE, Answer.Success.PENDING),
                             ReversalDraft::read)));
 
@@ -239,7 +239,7 @@ final class TransferEndpoints {
                 Optional.of(found -> Answer.done(found.document(asked.fromAccount(), request.principal())))));
     }
 
-    private record ShowTransfer() implements TransferSearch.Reader<Answer> {
+    record ShowTransfer() implements TransferSearch.Reader<Answer> {
         @Override
         public Answer read(TransferEvent event, Wallets state, Moment moment) {
             return Answer.done(Transaction.ofTransfer(event, state, moment).document());

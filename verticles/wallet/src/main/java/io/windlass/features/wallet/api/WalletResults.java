@@ -31,13 +31,22 @@ final class WalletResults {
             amount("from_balance", "-25.00").usually(),
             amount("to_balance", "25.00").usually());
 
+    private static final Member LEG = Member.of("leg", Shapes.whole(0, 0));
+
+    /** The money that a group or a reversal has moved; missing while it is pending. */
+    private static final Member MOVED = Member.of(
+                    "legs",
+                    Shapes.list(Result.of(LEG, Member.of(WalletFields.FROM), Member.of(WalletFields.TO), AMOUNT, CODE)))
+            .usually();
+
+    static final Result REVERSAL = extended(TRANSFER, MOVED);
+
     static final Result GROUP = Result.of(
             Member.of("status", Shapes.words(List.of("SUCCEEDED", "PENDING"))),
             Member.of(WalletFields.GROUP_ID),
             POSITION,
-            TIME);
-
-    private static final Member LEG = Member.of("leg", Shapes.whole(0, 0));
+            TIME,
+            MOVED);
 
     /** The members of {@code WalletDocuments#note}. */
     private static final List<Member> NOTE = List.of(

@@ -54,9 +54,7 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
     /** Returns an error if this moment is in the future or belongs to another partition. */
     Optional<Answer> refusal(String accountId, Ancestry log, Moment now) {
         if (partition == 0) {
-            return point > Math.max(askedAtNanos, now.timeNanos())
-                    ? unknown(AT_TIME, "at_time lies in the future")
-                    : Optional.empty();
+            return refusalOfTime(now.timeNanos());
         }
         String position = partition + ":" + point;
         if (!Lineage.descends(now.partition(), partition)) {
@@ -74,6 +72,13 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
         }
         return point > now.sequence()
                 ? unknown(AT_POSITION, "there is no event at " + position + " yet: the newest is " + now.position())
+                : Optional.empty();
+    }
+
+    /** The same for a time, given that of the newest event. */
+    Optional<Answer> refusalOfTime(long newestNanos) {
+        return point > Math.max(askedAtNanos, newestNanos)
+                ? unknown(AT_TIME, "at_time lies in the future")
                 : Optional.empty();
     }
 

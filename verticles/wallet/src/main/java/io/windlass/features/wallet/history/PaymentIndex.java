@@ -8,12 +8,14 @@ import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldAcross;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -26,6 +28,7 @@ import io.windlass.kernel.table.AgeingLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Lists the payments and holds of each reference, and the payments that the ids of the accounts do not lead to: one of
@@ -59,19 +62,40 @@ public final class PaymentIndex {
         if (request instanceof HoldCommand.CaptureHold capture) {
             Hold.Id hold = capture.target().key();
             IdClaim claim = new IdClaim(hold.account(), capture.id().value(), hold.scope(), moment.partition());
-            return new Payment(capture.target().tenant(), claim.owner(), claim.id(), capture.note())
+            return new Payment(
+                            capture.target().tenant(),
+                            claim.owner(),
+                            claim.id(),
+                            capture.note().reference().stream().toList())
                     .list(ClaimIds.ofCapture(claim, state).claims().isEmpty(), false, logged, state);
         }
         if ((request instanceof HoldAcross across ? across.hold() : request) instanceof PlaceHold hold) {
             Transfer order = hold.order();
-            return new Payment(order.tenant(), order.from().name(), order.id().value(), order.note())
+            return new Payment(
+                            order.tenant(),
+                            order.from().name(),
+                            order.id().value(),
+                            order.note().reference().stream().toList())
                     .list(false, mayMove(order, state), logged, state);
         }
         return firstLeg(request)
                 .map(leg -> new Payment(
-                                leg.tenant(), leg.from().name(), leg.id().value(), leg.note())
+                                leg.tenant(), leg.from().name(), leg.id().value(), references(command, leg))
                         .list(state.handleOf(leg.from().name()) == 0, mayMove(leg, state), logged, state))
                 .orElse(outcome);
+    }
+
+    /** The reference of a payment, then those that its legs have inherited. */
+    private static List<String> references(Command<Wallets> command, Transfer first) {
+        if (first.note().reference().isEmpty()) {
+            return List.of();
+        }
+        Stream<Note> legs = command instanceof HoldGroup group
+                ? group.legs().stream().map(HoldLeg::note)
+                : ((Spending) command).spent().stream().map(Transfer::note);
+        return Stream.concat(first.note().reference().stream(), legs.flatMap(note -> note.ownReference().stream()))
+                .distinct()
+                .toList();
     }
 
     private static boolean mayMove(Transfer leg, Wallets state) {
@@ -95,10 +119,10 @@ public final class PaymentIndex {
         return command instanceof Transfer plain ? Optional.of(plain) : Optional.empty();
     }
 
-    private record Payment(int tenant, Id128 scope, Id128 id, Note note) {
+    private record Payment(int tenant, Id128 scope, Id128 id, List<String> references) {
         Outcome<Wallets> list(boolean byId, boolean byPayer, Outcome.Logged<Wallets> logged, Wallets state) {
             List<Id128> names = new ArrayList<>();
-            note.reference().ifPresent(reference -> names.add(ofReference(tenant, reference)));
+            references.forEach(reference -> names.add(ofReference(tenant, reference)));
             if (byId) {
                 names.add(ofId(tenant, id));
             }
@@ -111,7 +135,7 @@ public final class PaymentIndex {
             }
             Outcome.Logged<Wallets> listed =
                     logged.preferablyWith(new ArchivalCommand.IndexPayment(names, scope, id).event(state));
-            return note.reference().isEmpty() ? listed : new Outcome.Logged<>(listed.events());
+            return references.isEmpty() ? listed : new Outcome.Logged<>(listed.events());
         }
 
         /** True when a replay decides the payment again, behind the event that has listed it. */

@@ -32,8 +32,10 @@ import java.util.function.Function;
  * @param accountId its id
  * @param place where the page begins
  * @param limit the maximum number of rows
+ * @param then the time as of which the first page is read; empty for now
  */
-public record Statement(int tenant, String accountId, StatementCursor place, int limit) implements Question<Wallets> {
+public record Statement(int tenant, String accountId, StatementCursor place, int limit, Optional<PastMoment> then)
+        implements Question<Wallets> {
     /** The maximum number of events scanned per page, since few of them may have moved money. */
     static final int EVENTS_MAX = 20_000;
 
@@ -78,11 +80,15 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         if (place.until() > now.sequence() || place.next() > version) {
             return new Finding.Found<>(AHEAD);
         }
-        return new Finding.Traced<>(log -> read(log, account.get()));
+        return then.flatMap(time -> time.refusalOfTime(now.timeNanos()))
+                .<Finding<Wallets>>map(Finding.Found::new)
+                .orElseGet(() -> new Finding.Traced<>(log -> read(log, account.get())));
     }
 
     private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log, WalletAccount account) {
-        long until = place.until() == 0 ? log.newest().sequence() : place.until();
+        long until = place.until() == 0
+                ? then.map(time -> time.sequence(log)).orElse(log.newest().sequence())
+                : place.until();
         AccountTrail trail = new AccountTrail(log, account);
         boolean hasEnd = place.toNanos() != StatementCursor.NO_END;
         long end = hasEnd ? Math.min(until, log.until(place.toNanos() - 1)) : until;

@@ -34,7 +34,9 @@ public record StatementRequest(
         Optional<LocalDate> firstValueDate,
 
         @Property(value = "Orders the statement by value date, up to the end of this day.", example = "2026-01-31")
-        Optional<LocalDate> lastValueDate) {
+        Optional<LocalDate> lastValueDate,
+
+        @Described.AskedTime Optional<Long> atTimeNanos) {
 
     enum Order implements StoredCode {
         @Code(1)
@@ -44,20 +46,22 @@ public record StatementRequest(
     }
 
     public Read<Verb.Asking<Wallets>> read(Request request) {
-        return place().then(place -> place.days().isEmpty()
-                ? Read.good(ask(request, place))
-                : Read.good(new StripedStatement(AccountId.of(tenant, accountId), place, limit)));
+        Optional<PastMoment> then = atTimeNanos.map(nanos -> new PastMoment(0, nanos, request.timeNanos()));
+        return place().then(place -> Read.good(
+                place.days().isEmpty()
+                        ? ask(request, place, then)
+                        : new StripedStatement(AccountId.of(tenant, accountId), place, limit, then)));
     }
 
     /** A statement that began before its account was striped goes on in the home stripe. */
-    private Verb.Asking<Wallets> ask(Request request, StatementCursor place) {
-        Statement plain = new Statement(tenant, accountId, place, limit);
+    private Verb.Asking<Wallets> ask(Request request, StatementCursor place, Optional<PastMoment> then) {
+        Statement plain = new Statement(tenant, accountId, place, limit, then);
         boolean namesVersion = place.next() > 0 && (place.next() >>> StripeEvents.SEQUENCE_BITS) == 0;
         if (namesVersion) {
             return new Verb.Inquiry<>(Catalog.of(request).route(tenant, accountId), plain);
         }
         return Catalog.isStriped(request, accountId)
-                ? new StripedStatement(AccountId.of(tenant, accountId), place, limit)
+                ? new StripedStatement(AccountId.of(tenant, accountId), place, limit, then)
                 : Stripes.unlessStriped(request, accountId, plain);
     }
 
@@ -76,10 +80,18 @@ public record StatementRequest(
         return period.checked()
                 .then(valid -> days())
                 .then(days -> Read.good(new StatementCursor(
-                        account, order == Order.DESC, period.start(), period.end(), 0, 0, 0, List.of(), days)));
+                        account, order == Order.DESC, period.start(), end(), 0, 0, 0, List.of(), days)));
+    }
+
+    /** Events at {@code at_time} still count. */
+    private long end() {
+        return Math.min(period.end(), atTimeNanos.map(nanos -> nanos + 1).orElse(Long.MAX_VALUE));
     }
 
     private Read<Optional<ValueDays>> days() {
+        if (atTimeNanos.filter(nanos -> nanos < period.start()).isPresent()) {
+            return Read.bad(FieldType.INVALID_FIELD, PastMoment.AT_TIME, "at_time lies before from");
+        }
         if (firstValueDate.isEmpty() && lastValueDate.isEmpty()) {
             return Read.good(Optional.empty());
         }

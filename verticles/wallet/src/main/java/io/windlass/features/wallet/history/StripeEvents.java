@@ -128,7 +128,7 @@ record StripeEvents(
     private Function<Wallets, Finding<Wallets>> readByValueDate(
             LoggedEvents<Wallets> log, WalletAccount stripe, Function<Part, Finding<Wallets>> done) {
         long version = lastVersion > 0 ? lastVersion : stripe.standing().version();
-        long end = new AccountTrail(log, stripe).version(version).sequence();
+        long end = Math.min(new AccountTrail(log, stripe).version(version).sequence(), log.until(place.toNanos() - 1));
         ValueTrail trail = new ValueTrail(log, stripe, end);
         StatementCursor.ValueDays days = place.days().orElseThrow();
         DayPlace first = DayPlace.endOf(days.first() - 1);

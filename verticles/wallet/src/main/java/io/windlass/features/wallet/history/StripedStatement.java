@@ -39,6 +39,7 @@ final class StripedStatement implements Plan<Wallets> {
     private final AccountId account;
     private final StatementCursor place;
     private final int limit;
+    private final Optional<PastMoment> then;
     private List<Long> versions = List.of();
     private final List<Row> rows = new ArrayList<>();
     private Optional<Currency> currency = Optional.empty();
@@ -48,7 +49,8 @@ final class StripedStatement implements Plan<Wallets> {
     private long openedNanos = Long.MAX_VALUE;
     private long newestNanos;
 
-    StripedStatement(AccountId account, StatementCursor place, int limit) {
+    StripedStatement(AccountId account, StatementCursor place, int limit, Optional<PastMoment> then) {
+        this.then = then;
         this.account = account;
         this.place = place;
         this.limit = limit;
@@ -89,6 +91,10 @@ final class StripedStatement implements Plan<Wallets> {
                 : place.versions();
         if (openedNanos >= place.toNanos()) {
             return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
+        }
+        Optional<Answer> early = then.flatMap(time -> time.refusalOfTime(newestNanos));
+        if (early.isPresent()) {
+            return early.get();
         }
         List<Document> page = new ArrayList<>();
         Optional<StatementCursor> next = merge(page);
@@ -135,7 +141,7 @@ final class StripedStatement implements Plan<Wallets> {
 
     /** The first page fixes the end of the statement. */
     private long endNanos() {
-        return Math.min(place.toNanos(), newestNanos + 1);
+        return then.isPresent() ? place.toNanos() : Math.min(place.toNanos(), newestNanos + 1);
     }
 
     private StatementCursor cursor(long day, long until, long position, int skipped) {

@@ -126,8 +126,7 @@ public record Transaction(
 
         private Document document() {
             return out -> {
-                out.number("leg", leg);
-                WalletDocuments.payment(out, transfer, money);
+                WalletDocuments.leg(leg, transfer, money).write(out);
                 out.text("reversed", money.format(reversal.amount()));
                 transfer.note().own().ifPresent(own -> {
                     out.text("description", own.description());

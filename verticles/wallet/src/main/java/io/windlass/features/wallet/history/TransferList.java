@@ -84,12 +84,16 @@ public final class TransferList {
         boolean readsAncestors = reference.isEmpty();
         EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
                         partitions, new PaymentLookup(tenant, reference, form.search, place, limit, readsAncestors))
-                .then(parts -> rows(parts, form, place, request));
+                .then(parts -> rows(parts, form, reference, place, request));
         return new EventPage(tenant, first, limit, form, reader);
     }
 
     private static Plan.Step<Wallets, List<EventScan.Part>> rows(
-            List<PaymentLookup.Part> parts, Transfers form, EventCursor place, Request request) {
+            List<PaymentLookup.Part> parts,
+            Transfers form,
+            Optional<String> reference,
+            EventCursor place,
+            Request request) {
         // Several descendants of a partition may find the same payment.
         Set<Moment> places = new HashSet<>();
         return Plan.each(
@@ -99,8 +103,8 @@ public final class TransferList {
                             List<EventScan.Placed> rows = new ArrayList<>();
                             hits.stream()
                                     .filter(hit -> places.add(hit.place()))
-                                    .forEach(hit -> rows.addAll(
-                                            EventScan.Placed.of(form.rowsOf(hit, story), place, request.tenant())));
+                                    .forEach(hit -> rows.addAll(EventScan.Placed.of(
+                                            form.rowsOf(hit, story, reference), place, request.tenant())));
                             return new EventScan.Part(part.partition(), rows, part.next(), part.end(), part.ends());
                         })));
     }
@@ -161,7 +165,7 @@ public final class TransferList {
         }
 
         /** Holds come last, because released cursors count the rows before them. */
-        List<EventRow> rowsOf(PaymentLookup.Hit hit, OrderStory story) {
+        List<EventRow> rowsOf(PaymentLookup.Hit hit, OrderStory story, Optional<String> reference) {
             Moment ended = hit.payment().moment();
             if (ended.timeNanos() < search.fromNanos() || ended.timeNanos() >= search.toNanos()) {
                 return List.of();
@@ -169,17 +173,21 @@ public final class TransferList {
             List<EventRow> rows = new ArrayList<>();
             List<BusinessEvent> legs = BusinessEvents.ofPayment(hit.payment());
             for (int i = 0; i < legs.size(); i++) {
-                if (selects(legs.get(i).name(), legs.get(i).subjects())) {
+                if (selects(legs.get(i).name(), legs.get(i).subjects()) && isUnder(reference, hit.payment(), i)) {
                     rows.add(row(legs.get(i), hit.place(), ended, story.reversedOf(hit.payment(), i)));
                 }
             }
-            story.holdsOf(hit).forEach(hold -> {
-                Hold.Terms terms = hold.hold().terms();
-                String outcome = hold.why().isEmpty() ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED;
-                if (selects(outcome, List.of(terms.from(), terms.to()))) {
-                    rows.add(new EventRow(Optional.of(terms.tenant()), hit.place(), false, hold));
-                }
-            });
+            story.holdsOf(hit)
+                    .filter(hold ->
+                            hold.reference().isEmpty() || hold.reference().equals(reference))
+                    .forEach(hold -> {
+                        Hold.Terms terms = hold.hold().terms();
+                        String outcome =
+                                hold.why().isEmpty() ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED;
+                        if (selects(outcome, List.of(terms.from(), terms.to()))) {
+                            rows.add(new EventRow(Optional.of(terms.tenant()), hit.place(), false, hold));
+                        }
+                    });
             return List.copyOf(rows);
         }
 
@@ -187,6 +195,14 @@ public final class TransferList {
             return wanted.business().contains(outcome)
                     && account.map(accounts::contains).orElse(true);
         }
+    }
+
+    /** The reference of a hold finds only its own legs in a cart that has another one. A refusal is one row. */
+    private static boolean isUnder(Optional<String> reference, Transaction payment, int place) {
+        return reference.isEmpty()
+                || !payment.hasMoved()
+                || reference.equals(payment.head().transfer().note().reference())
+                || reference.equals(payment.legs().get(place).transfer().note().ownReference());
     }
 
     /** The links of an account lead only to the money that has moved; refusals take a search. */

@@ -32,7 +32,7 @@ public record WantedPayment(
     private static final String CAPTURE = "capture";
 
     /** Chooses between a capture and a transfer or group with the same id. */
-    public static final Field<String> KIND = Field.optional("kind", new KindType(), TRANSFER);
+    public static final Field<String> KIND = Field.nullable("kind", new KindType(), TRANSFER);
 
     private static final class KindType extends NamedType<String> {
         KindType() {

@@ -77,7 +77,7 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
 
         @Override
         public Answer answer(Wallets state, Moment moment) {
-            return GroupEvent.done(cause.id(), moment);
+            return GroupEvent.done(cause.id(), moment, out -> {});
         }
 
         @Override
@@ -175,7 +175,7 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
             return open.progress()
                     .failure()
                     .map(failure -> refusal(group(), failure, state, moment))
-                    .orElseGet(() -> GroupEvent.done(group().id(), moment));
+                    .orElseGet(() -> GroupEvent.done(group().id(), moment, out -> {}));
         }
 
         @Override

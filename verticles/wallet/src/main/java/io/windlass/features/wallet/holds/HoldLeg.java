@@ -7,11 +7,11 @@ import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
 import io.windlass.kernel.rule.CommandId;
-import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
@@ -135,13 +135,10 @@ public record HoldLeg(
 
     /** Returns a copy that equals every other spelling of the same request, also that of format 4. */
     HoldLeg normalized() {
-        String part = terms.part.isEmpty()
-                ? ""
-                : new BigDecimal(terms.part).stripTrailingZeros().toPlainString();
-        Terms same = new Terms(terms.holdId, terms.seconds, part, terms.isFinal);
+        Terms same = new Terms(terms.holdId, terms.seconds, Amounts.shortest(terms.part), terms.isFinal);
         return new HoldLeg(0, op, from, to, amount, currency, same)
                 .in(Leg.HERE, Leg.HERE)
-                .with(Note.NONE.ofLeg(note.own().flatMap(own -> Remark.of(own.description(), own.metadata()))));
+                .with(Note.NONE.ofLeg(note.own().flatMap(Remark::texts)));
     }
 
     Hold.Id holdKey(int tenant) {

@@ -17,6 +17,7 @@ import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -195,14 +196,15 @@ final class LegRun {
         if (isChecked && leg.currency() != 0 && leg.currency() != currency) {
             return deny(WalletRejection.CURRENCY_MISMATCH);
         }
+        // The edge strips surplus zeros. Earlier releases logged this refusal for them, which a replay must repeat.
+        if (!leg.terms().part().isEmpty() && new BigDecimal(leg.terms().part()).scale() > state.scaleOf(currency)) {
+            return deny(WalletRejection.CURRENCY_MISMATCH);
+        }
         Read<Long> units = leg.terms().part().isEmpty()
                 ? Read.good(hold.remaining())
                 : Amounts.positive("amount", leg.terms().part(), state.currency(currency));
-        if (units instanceof Read.Bad<Long> bad) {
-            return deny(
-                    bad.why().code().equals(Amounts.SCALE)
-                            ? WalletRejection.CURRENCY_MISMATCH
-                            : WalletRejection.CAPTURE_EXCEEDS_HOLD);
+        if (units instanceof Read.Bad<Long>) {
+            return deny(WalletRejection.CAPTURE_EXCEEDS_HOLD);
         }
         long amount = ((Read.Good<Long>) units).value();
         return capture(leg, before, Transfer.of(id, tenant, hold.terms().from(), to, amount, currency));

@@ -221,6 +221,11 @@ public record Note(
         return details.flatMap(Details::reference);
     }
 
+    /** The reference of the hold behind one leg, which finds that leg too. */
+    public Optional<String> ownReference() {
+        return own.flatMap(Remark::reference);
+    }
+
     /** The id of the hold that has paid; empty if there is none. */
     public String holdId() {
         return details.map(Details::holdId).orElse("");

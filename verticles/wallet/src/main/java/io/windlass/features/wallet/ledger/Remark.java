@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The description and the metadata of a hold, or of one leg of a group.
  *
- * @param reference only a hold has one. It is stored behind the description and a control character, which no client
- *     can send in either
+ * @param reference that of a hold, which its capture in a group and the reversal of that inherit. It is stored behind
+ *     the description and a control character, which no client can send in either
  */
 public record Remark(
         String description, Metadata metadata, @Since(5) Optional<String> reference) {
@@ -27,6 +27,11 @@ public record Remark(
         return description.isEmpty() && metadata.isEmpty() && reference.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Remark(description, metadata, reference));
+    }
+
+    /** The part that the client has written, which a repeated request must have too. */
+    public Optional<Remark> texts() {
+        return of(description, metadata);
     }
 
     /** Its size in a message. */

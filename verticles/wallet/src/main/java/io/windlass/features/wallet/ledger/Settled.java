@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 
 /**
  * The answer to a transfer that was executed.
@@ -30,6 +31,13 @@ public record Settled(CommandId id, long from, long to, Moment moment, int scale
                 shown(state, transfer.to().name(), to, moment),
                 moment,
                 state.scaleOf(transfer.currency()));
+        if (transfer.note().original().isPresent()) {
+            Document leg = WalletDocuments.leg(0, transfer, state.currency(transfer.currency()));
+            return Answer.done(out -> {
+                settled.write(out);
+                out.list("legs", List.of(leg));
+            });
+        }
         return Answer.done(
                 !transfer.note().is(Note.SWEEP)
                         ? settled

@@ -100,6 +100,14 @@ public final class WalletDocuments {
         out.text("currency", money.code());
     }
 
+    /** Renders the money that the leg at {@code index} has moved. */
+    public static Document leg(int index, Transfer transfer, Currency money) {
+        return out -> {
+            out.number("leg", index);
+            payment(out, transfer, money);
+        };
+    }
+
     /** Writes the members of a note. */
     public static void note(DocumentWriter out, Note note) {
         textOrNull(

@@ -7,7 +7,6 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.record.NamedType;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
@@ -32,41 +31,41 @@ public final class WalletFields {
     public static final Field<String> ACCOUNT_ID = Field.path("account_id", ID_TYPE, "alice");
     public static final Field<String> CURRENCY = Field.body("currency", KNOWN_CODE_TYPE, "USD");
     public static final Field<AccountKind> KIND =
-            Field.optional("kind", FieldTypes.choice(List.of(AccountKind.values()), AccountKind::word), "customer");
-    public static final Field<String> OPENING_LIMIT = Field.optional("overdraft_limit", Amounts.text(), "100.00");
-    public static final Field<Boolean> AFFINITY = Field.optional("affinity", FieldTypes.flag(), "true");
-    public static final Field<Boolean> STRIPED = Field.optional("striped", FieldTypes.flag(), "true");
-    public static final Field<Metadata> METADATA = Field.optional("metadata", new MetadataType(), "{\"team\":\"red\"}");
+            Field.nullable("kind", FieldTypes.choice(List.of(AccountKind.values()), AccountKind::word), "customer");
+    public static final Field<String> OPENING_LIMIT = Field.nullable("overdraft_limit", Amounts.text(), "100.00");
+    public static final Field<Boolean> AFFINITY = Field.nullable("affinity", FieldTypes.flag(), "true");
+    public static final Field<Boolean> STRIPED = Field.nullable("striped", FieldTypes.flag(), "true");
+    public static final Field<Metadata> METADATA = Field.nullable("metadata", new MetadataType(), "{\"team\":\"red\"}");
 
     public static final Field<String> FROM = Field.body("from_account", ID_TYPE, "bank");
     public static final Field<String> TO = Field.body("to_account", ID_TYPE, "alice");
     public static final Field<String> AMOUNT = Field.body("amount", Amounts.text(), "25.00");
     public static final Field<String> TRANSACTION_ID = id("t-1");
     public static final Field<String> DESCRIPTION =
-            Field.optional("description", new DescriptionType(), "rent of June");
-    public static final Field<String> REFERENCE = Field.optional("reference", ID_TYPE, "order-17");
-    public static final Field<LocalDate> VALUE_DATE = Field.optional("value_date", new DayType(), "2026-01-31");
-    public static final Field<Long> LEG = Field.optional("leg", FieldTypes.whole(0, 63), "0");
-    public static final Field<String> CAPTURED = Field.optional("hold_id", ID_TYPE, "h-1");
+            Field.nullable("description", FieldTypes.words(REASON_MAX), "rent of June");
+    public static final Field<String> REFERENCE = Field.nullable("reference", ID_TYPE, "order-17");
+    public static final Field<LocalDate> VALUE_DATE = Field.nullable("value_date", new DayType(), "2026-01-31");
+    public static final Field<Long> LEG = Field.nullable("leg", FieldTypes.whole(0, 63), "0");
+    public static final Field<String> CAPTURED = Field.nullable("hold_id", ID_TYPE, "h-1");
     public static final Field<String> REVERSED = Field.path("transfer_id", ID_TYPE, "t-1");
     public static final Field<String> REVERSAL_ID = id("r-1");
     public static final Field<String> GROUP_ID = id("g-1");
     public static final Field<String> STRATEGY =
-            Field.optional("strategy", FieldTypes.choice(List.of("saga", "tcc"), Function.identity()), "saga");
+            Field.nullable("strategy", FieldTypes.choice(List.of("saga", "tcc"), Function.identity()), "saga");
     public static final Field<String> WAIT =
-            Field.optional("wait", FieldTypes.choice(List.of("applied", "decided"), Function.identity()), "applied");
+            Field.nullable("wait", FieldTypes.choice(List.of("applied", "decided"), Function.identity()), "applied");
 
-    public static final Field<String> PAID = Field.optional("to_account", ID_TYPE, "alice");
+    public static final Field<String> PAID = Field.nullable("to_account", ID_TYPE, "alice");
     public static final Field<String> HOLD_ID = Field.path("hold_id", ID_TYPE, "h-1");
     public static final Field<String> LEG_HOLD = Field.body("hold_id", ID_TYPE, "h-1");
     public static final Field<String> NEW_HOLD = id("h-1");
     public static final Field<String> HOLD_STEP = id("c-1");
     public static final Field<String> HOLDER = Field.body("from_account", ID_TYPE, "alice");
-    public static final Field<String> RECEIVER = Field.optional("to_account", ID_TYPE, "bank");
+    public static final Field<String> RECEIVER = Field.nullable("to_account", ID_TYPE, "bank");
     public static final Field<Long> EXPIRES_IN =
-            Field.optional("expires_in", FieldTypes.whole(0, HOLD_SECONDS_MAX), "3600");
-    public static final Field<String> PART = Field.optional("amount", Amounts.text(), "5.00");
-    public static final Field<Boolean> FINAL = Field.optional("final", FieldTypes.flag(), "true");
+            Field.nullable("expires_in", FieldTypes.whole(0, HOLD_SECONDS_MAX), "3600");
+    public static final Field<String> PART = Field.nullable("amount", Amounts.text(), "5.00");
+    public static final Field<Boolean> FINAL = Field.nullable("final", FieldTypes.flag(), "true");
 
     /** The wallet's own error codes for malformed requests. */
     public static final List<String> MALFORMED_CODES = List.of(
@@ -94,18 +93,6 @@ public final class WalletFields {
     /** The id of a request that moves or reserves money. */
     public static Field<String> id(String example) {
         return Field.body("transaction_id", ID_TYPE, example).orElse("missing-transaction-id");
-    }
-
-    /** Takes null for no text, as many serializers write an unset member. */
-    private static final class DescriptionType extends NamedType<String> {
-        DescriptionType() {
-            super(FieldTypes.words(REASON_MAX));
-        }
-
-        @Override
-        public Read<String> read(String name, Object raw) {
-            return super.read(name, raw == NULL ? "" : raw);
-        }
     }
 
     private static final class DayType implements FieldType<LocalDate> {

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.money;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import java.math.BigDecimal;
 
 /** Amounts as clients write them: decimal text, never a JSON number, never rounded. */
 public final class Amounts {
@@ -33,11 +34,13 @@ public final class Amounts {
                 : read;
     }
 
-    /** The minor units of well-formed text: 0 to 2^63-1. */
+    /** The minor units of well-formed text: 0 to 2^63-1. Zeros may follow the currency's last decimal place. */
     public static Read<Long> orZero(String field, CharSequence text, Currency currency) {
         int point = point(text);
         int missing = currency.scale() - (point < 0 ? 0 : text.length() - point - 1);
-        if (missing < 0) {
+        if (missing < 0
+                && !isZero(
+                        text.subSequence(text.length() + missing, text.length()).toString())) {
             return Read.bad(SCALE, field, currency.code() + " has " + currency.scale() + " decimal places");
         }
         long units = 0;
@@ -86,6 +89,11 @@ public final class Amounts {
             at++;
         }
         return at - from;
+    }
+
+    /** Well-formed or empty text without the zeros that end its fraction. */
+    public static String shortest(String text) {
+        return text.isEmpty() ? "" : new BigDecimal(text).stripTrailingZeros().toPlainString();
     }
 
     /** Whether well-formed {@code text} is zero. */

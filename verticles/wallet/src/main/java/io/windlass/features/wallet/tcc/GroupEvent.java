@@ -20,6 +20,7 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,12 +59,24 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
                         moment);
     }
 
+    private static Answer paid(GroupTransfer group, Wallets state, Moment moment) {
+        List<Document> legs = new ArrayList<>();
+        for (Leg leg : group.legs()) {
+            legs.add(WalletDocuments.leg(
+                    legs.size() + leg.skipped(),
+                    leg.transfer(),
+                    state.currency(leg.transfer().currency())));
+        }
+        return done(group.id(), moment, out -> out.list("legs", legs));
+    }
+
     /** The answer to a group that has succeeded. */
-    static Answer done(CommandId id, Moment moment) {
+    static Answer done(CommandId id, Moment moment, Document rest) {
         return Answer.done(out -> {
             out.text("status", "SUCCEEDED");
             out.text("transaction_id", id.words());
             WalletDocuments.moment(out, moment);
+            rest.write(out);
         });
     }
 
@@ -84,7 +97,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
 
         @Override
         public Answer answer(Wallets state, Moment moment) {
-            return done(group.id(), moment);
+            return paid(group, state, moment);
         }
 
         @Override
@@ -205,7 +218,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
                 return refusal(group(), open.failure().orElseThrow(), state, moment);
             }
             return isGroup()
-                    ? done(group().id(), moment)
+                    ? paid(group(), state, moment)
                     : Settled.of(group().first(), open.balance(), cause.balance(), state, moment);
         }
 

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
@@ -199,7 +200,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         return legs.stream()
                 .map(leg -> leg.transfer()
                         .with(Note.NONE
-                                .ofLeg(leg.transfer().note().own())
+                                .ofLeg(leg.transfer().note().own().flatMap(Remark::texts))
                                 .reversing(leg.transfer().note().original())))
                 .toList();
     }

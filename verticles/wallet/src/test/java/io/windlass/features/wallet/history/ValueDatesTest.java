@@ -120,7 +120,7 @@ class ValueDatesTest {
         }
         if (random.nextInt(3) == 0) {
             wallet.pass(Duration.ofSeconds(1));
-            LocalDate back = anyDay(random);
+            LocalDate back = Collections.max(List.of(day, anyDay(random)));
             Map<String, Object> refund = Map.of("transfer_id", id, "from_account", from, "transaction_id", "r" + id);
             finish(REVERSE, refund, "value_date", back.toString());
             has(wallet.call(REVERSE, refund, "value_date", OLD), "'differs':['value_date']");
@@ -131,7 +131,7 @@ class ValueDatesTest {
         }
     }
 
-    private static Map<String, Object> leg(String from, String to) {
+    static Map<String, Object> leg(String from, String to) {
         return Map.of("from_account", from, "to_account", to, "amount", "7", "currency", "USD");
     }
 
@@ -223,7 +223,7 @@ class ValueDatesTest {
         return rows;
     }
 
-    private static List<String> values(String member, String json) {
+    static List<String> values(String member, String json) {
         return Pattern.compile('"' + member + "\":\"([^\"]*)")
                 .matcher(json)
                 .results()

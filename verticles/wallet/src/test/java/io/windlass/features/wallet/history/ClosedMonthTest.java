@@ -1,0 +1,128 @@
+package io.windlass.features.wallet.history;
+
+import static io.windlass.features.wallet.PartitionedWallet.has;
+import static io.windlass.features.wallet.PartitionedWallet.in;
+import static io.windlass.features.wallet.PartitionedWallet.order;
+import static io.windlass.features.wallet.history.ValueDatesTest.leg;
+import static io.windlass.features.wallet.history.ValueDatesTest.values;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.features.wallet.PartitionedWallet;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.rule.CommandId;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an auditor has been sent stays as it was. */
+class ClosedMonthTest {
+    private static final String REVERSE = "POST /v1/transfers/{transfer_id}/reverse";
+    private static final String OLD = "2020-02-29";
+
+    private PartitionedWallet wallet;
+
+    private void open(int partitions) {
+        wallet = new PartitionedWallet(partitions);
+        wallet.open("bank", "external");
+        List.of(1, 2, 3, 4).forEach(home -> wallet.open(in(home), "customer", "overdraft_limit", "99"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aSentStatementIsReproducedAtItsTimeAfterLateBookingsAndASplit(int partitions) {
+        open(partitions);
+        List.of("a", "b", "c").forEach(id -> wallet.transfer(id, "bank", in(4), "7", "value_date", OLD));
+        String time = values("time", wallet.read(in(4), "/balance")).get(0);
+        Supplier<List<String>> statements = () -> Stream.of("bank", in(4))
+                .flatMap(id -> Stream.of(
+                        wallet.read(id, "/statement", "last_value_date", OLD, "at_time", time),
+                        rows(id, wallet.read(id, "/statement", "order", "desc", "limit", 1L, "at_time", time), 1)
+                                .toString()))
+                .toList();
+        List<String> sent = statements.get();
+        has(sent.get(0), "'closing':{'balance':'-21.00'");
+
+        wallet.transfer("late", "bank", in(4), "7", "value_date", OLD);
+        assertEquals(sent, statements.get());
+        wallet.split();
+        wallet.transfer("later", "bank", in(4), "7", "value_date", OLD);
+        assertEquals(sent, statements.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aReversalCannotCountBeforeItsOriginal(int partitions) {
+        open(partitions);
+        finish("POST /v1/transfers", order("today", in(1), in(2), "7"));
+        finish(
+                "POST /v1/transfers/group",
+                Map.of("transaction_id", "old", "legs", List.of(leg(in(1), in(2)), leg(in(2), in(3)))),
+                "value_date",
+                OLD);
+        Map<String, Object> refund = Map.of("from_account", in(1), "transaction_id", "r");
+
+        has(wallet.call(REVERSE, refund, "transfer_id", "today", "value_date", OLD), "invalid-field value_date");
+        has(
+                wallet.call(REVERSE, refund, "transfer_id", "today", "metadata", Map.of("date", OLD)),
+                "invalid-field value_date");
+        has(wallet.call(REVERSE, refund, "transfer_id", "old", "value_date", "2020-02-28"), "invalid-field value_date");
+        finish(REVERSE, refund, "transfer_id", "old", "value_date", OLD);
+    }
+
+    @Test
+    void aReversalThatWasBookedBeforeItsOriginalKeepsItsAnswer() {
+        open(1);
+        wallet.transfer("t", in(1), in(2), "7");
+        int dollar = wallet.at(1).decided().findCurrency("USD").orElseThrow().number();
+        Note early = Note.NONE
+                .dated(Optional.of(LocalDate.parse(OLD)))
+                .reversing(Optional.of(new Note.Original(CommandId.of("t"), 700, false)));
+        Answer first = wallet.submit(
+                1,
+                new NotedTransfer(Transfer.of(CommandId.of("r"), 0, in(2), in(1), 100, dollar)
+                        .with(early)));
+
+        assertEquals(
+                JsonText.of(first),
+                wallet.call(
+                        REVERSE,
+                        Map.of(
+                                "transfer_id",
+                                "t",
+                                "from_account",
+                                in(1),
+                                "transaction_id",
+                                "r",
+                                "amount",
+                                "1",
+                                "value_date",
+                                OLD)));
+    }
+
+    private void finish(String endpoint, Map<String, Object> fields, Object... more) {
+        wallet.call(endpoint, fields, more);
+        wallet.carryAll();
+        has(wallet.call(endpoint, fields, more), "SUCCEEDED");
+    }
+
+    private List<String> rows(String account, String page, long limit) {
+        List<String> rows = new ArrayList<>();
+        Pattern.compile("\\{\"position[^}]*").matcher(page).results().forEach(row -> rows.add(row.group()));
+        for (String cursor : values("next_cursor", page)) {
+            rows.addAll(rows(account, wallet.read(account, "/statement", "cursor", cursor, "limit", limit), limit));
+        }
+        return rows;
+    }
+}
