@@ -36,6 +36,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             CurveCommand.class,
             ReplayCommand.class,
             HistoryCommand.class,
+            MonthEndCommand.class,
             WatchersCommand.class,
             EmptyCommand.class,
             OverloadCommand.class,

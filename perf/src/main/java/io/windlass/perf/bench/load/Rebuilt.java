@@ -4,6 +4,7 @@ import io.windlass.server.Verbs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,26 @@ public record Rebuilt(Map<String, String> values) {
         } catch (IOException e) {
             throw new BenchException("cannot run scripts/replay", e);
         }
+    }
+
+    /** The seconds that the process takes to write all balances of a moment. */
+    public static double secondsUntil(Path data, Instant then) {
+        List<String> arguments = List.of("replay", "--data", data.toString(), "--to", then.toString());
+        List<String> command =
+                OwnProcess.command(OwnProcess.options("jvm-replay.options"), Verbs.class.getName(), arguments);
+        long begin = System.nanoTime();
+        try {
+            Process process = new ProcessBuilder(command)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            if (process.onExit().join().exitValue() != 0) {
+                throw new BenchException("scripts/replay has failed");
+            }
+        } catch (IOException e) {
+            throw new BenchException("cannot run scripts/replay", e);
+        }
+        return (System.nanoTime() - begin) / 1e9;
     }
 
     public void addTo(Figures figures) {

@@ -65,6 +65,7 @@ class InFlightIT {
             noTransferSlipsPastIfVersion(http);
             sharesAreCheckedAndSweptOnce(http);
             aDatedBatchKeepsItsOrder(http);
+            noCreditOvertakesAWaitingPayment(http);
             retriesFinishALongChainOfUnawaitedCredits(http);
         }
     }
@@ -90,6 +91,29 @@ class InFlightIT {
             assertTrue(paid > before && !answer.contains("insufficient-funds") && !answer.contains("PENDING"), answer);
         }
         http.get("/v1/accounts/" + relay).has("/posted", "0.00");
+    }
+
+    /** The first item puts money in flight, so that the third waits to learn what the payer's held money is. */
+    private static void noCreditOvertakesAWaitingPayment(Client http) {
+        String holder = A + ":holder";
+        String other = A + ":other";
+        for (String id : List.of(holder, other)) {
+            http.put("/v1/accounts/" + id, "{\"currency\":\"USD\",\"affinity\":true}")
+                    .expect(201);
+            http.post("/v1/transfers", Bodies.transfer("bank", id, "30", "in-" + id))
+                    .expect(200);
+        }
+        http.post("/v1/holds", Bodies.transfer(holder, "bank", "20", "open")).expect(201);
+        String items = String.join(
+                ",",
+                Bodies.transfer(other, B, "1", "w0"),
+                Bodies.transfer(holder, "bank", "5", "w1"),
+                Bodies.transfer(holder, "bank", "10", "w2"),
+                Bodies.transfer("bank", holder, "5", "w3"),
+                Bodies.transfer(holder, "bank", "7", "w4"));
+        http.post("/v1/transfers/batch", "{\"transfers\":[" + items + "]}")
+                .has("/results/2/code", "insufficient-funds")
+                .has("/results/4/status", "SUCCEEDED");
     }
 
     private static void aDatedBatchKeepsItsOrder(Client http) {

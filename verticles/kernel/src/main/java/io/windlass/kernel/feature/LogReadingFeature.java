@@ -1,14 +1,12 @@
 package io.windlass.kernel.feature;
 
-import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
-import java.util.Optional;
 
 /** A feature that keeps data in its log, so that events do not expire by age. A partition has one at most. */
-public interface LogReadingFeature<S> extends Feature<S> {
+public interface LogReadingFeature<S> extends JobFeature<S> {
     /**
      * Finds the events that the feature still reads with {@link LoggedEvents#readOn}. In a
      * partition whose log is trimmed, they stay and all others go, regardless of age.
@@ -20,10 +18,4 @@ public interface LogReadingFeature<S> extends Feature<S> {
      * worker, where it reads the log and makes its command.
      */
     List<LoggedEvents.Maker<S>> dueFromLog(S committed, Deadlines deadlines);
-
-    /**
-     * A long job that is due. Asked like {@link ScheduledFeature#due} while the feature runs none in the
-     * partition.
-     */
-    Optional<LogJob<S>> dueJob(S committed, Deadlines deadlines);
 }

@@ -27,6 +27,7 @@
  *               WaitingFeature        commands that wait for a passing state
  *   log         FastReplayFeature     replay without decoding
  *               LogReadingFeature     data that stays in the log
+ *               JobFeature            long work on old events
  *               RestoreAwareFeature   ids that a restore must not repeat
  *               CausalFeature         causes that a restore must keep
  *               RevokingFeature       revocations that a restore must repeat

@@ -2,7 +2,7 @@ package io.windlass.kernel.job;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.feature.LogReadingFeature;
+import io.windlass.kernel.feature.JobFeature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Clock;
@@ -83,7 +83,7 @@ public final class JobRunner<S> {
         Optional<LogJob.Step<S>> step = job.flatMap(one -> one.next(rows, clock.epochNanos()));
         if (step.isEmpty()) {
             end();
-            job = feature instanceof LogReadingFeature<S> own ? own.dueJob(rows, deadlines.get()) : Optional.empty();
+            job = feature instanceof JobFeature<S> own ? own.dueJob(rows, deadlines.get()) : Optional.empty();
             step = job.flatMap(one -> one.next(rows, clock.epochNanos()));
         }
         if (step.isEmpty()) {

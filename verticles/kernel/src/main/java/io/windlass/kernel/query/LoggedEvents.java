@@ -5,6 +5,7 @@ import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -86,6 +87,11 @@ public interface LoggedEvents<S> {
      * @return empty if it has to be read with {@link #readOn}
      */
     default Optional<BorrowedEvent> borrow(long sequence) {
+        return Optional.empty();
+    }
+
+    /** The rows of a table in the newest snapshot up to {@code sequence} that the node has kept. */
+    default <R> Optional<SnapshotRows<R>> snapshot(RowType<R> table, long sequence) {
         return Optional.empty();
     }
 

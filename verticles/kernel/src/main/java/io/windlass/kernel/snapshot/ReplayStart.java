@@ -74,7 +74,7 @@ public final class ReplayStart {
     }
 
     /** The archive may lie on another disk, and keep the snapshots of a history that the log has gone back from. */
-    private static boolean hasFrame(ReadableDisk disk, LogSettings log, Manifest.Last last) {
+    static boolean hasFrame(ReadableDisk disk, LogSettings log, Manifest.Last last) {
         try (LogReader reader = new LogReader(disk, log)) {
             LogFrameHeader header = reader.header(last.place());
             return header.index() == last.index() && header.timeNanos() == last.timeNanos();

@@ -1,5 +1,9 @@
 package io.windlass.kernel.table;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -53,5 +57,20 @@ public final class CutPart {
     /** The content in lazily built pieces: rows as little-endian words, or raw bytes. */
     public List<Supplier<byte[]>> pieces() {
         return pieces;
+    }
+
+    /** Decodes the content of a part whose rows have so many words. */
+    public static <R> List<R> rows(RowType<R> type, int words, byte[] content) {
+        LongBuffer source =
+                ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
+        long[] row = new long[type.words()];
+        List<R> rows = new ArrayList<>();
+        while (source.hasRemaining()) {
+            source.get(row, 0, words);
+            if (!NumberedIndex.isEnded(type, row[0])) {
+                rows.add(type.read(row, 0));
+            }
+        }
+        return rows;
     }
 }

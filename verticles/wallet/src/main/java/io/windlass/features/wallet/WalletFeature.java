@@ -13,6 +13,7 @@ import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
 import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.features.wallet.history.TrialBalance;
+import io.windlass.features.wallet.history.ValueDateIndex;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.EndPart;
 import io.windlass.features.wallet.holds.ExpireHold;
@@ -64,6 +65,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.JobFeature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.PublishingFeature;
@@ -77,6 +79,7 @@ import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.packed.Run;
 import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.protocol.PackedKind;
+import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -89,6 +92,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -102,6 +106,7 @@ public final class WalletFeature
                 WalletHolders,
                 WalletRetries,
                 ScheduledFeature<Wallets>,
+                JobFeature<Wallets>,
                 SplittableFeature<Wallets>,
                 GenesisFeature<Wallets>,
                 RestoreAwareFeature<Wallets>,
@@ -317,6 +322,11 @@ public final class WalletFeature
         ArchivalCommand.due(committed).forEach(due::add);
         committed.versionGaps().due(incarnation.getAsInt()).ifPresent(due::add);
         return due;
+    }
+
+    @Override
+    public Optional<LogJob<Wallets>> dueJob(Wallets committed, Deadlines deadlines) {
+        return ValueDateIndex.dueJob(committed);
     }
 
     @Override

@@ -213,6 +213,8 @@ class WalletLayoutTest {
                 new ArchivalEvent.CheckpointsBegun(new ArchivalCommand.BeginCheckpoints()),
                 "VolumesBegun",
                 new ArchivalEvent.VolumesBegun(new ArchivalCommand.BeginVolumes()),
+                "ValueDatesIndexed",
+                new ArchivalEvent.ValueDatesIndexed(new ArchivalCommand.IndexValueDates(1, 600, List.of(255L, 511L))),
                 "ReversalsArchived",
                 new ArchivalEvent.ReversalsArchived(true, List.of(new Reversals.Total(3, sum))),
                 "DepartedArchived",

@@ -4,7 +4,10 @@ import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.query.BorrowedEvent;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.SnapshotRows;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.snapshot.PastSnapshots;
+import io.windlass.kernel.table.RowType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -13,7 +16,13 @@ import java.util.function.IntPredicate;
 
 /** The log as a feature reads it, on the history loop. */
 record FeatureLog<S>(
-        Hosted<S> hosted, EventReader events, KeptEvents kept, History index, Moment newest, Ancestry ancestry)
+        Hosted<S> hosted,
+        EventReader events,
+        KeptEvents kept,
+        PastSnapshots snapshots,
+        History index,
+        Moment newest,
+        Ancestry ancestry)
         implements LoggedEvents<S> {
 
     private Optional<Logged<S>> typed(EventReader.Dated found) {
@@ -95,5 +104,10 @@ record FeatureLog<S>(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public <R> Optional<SnapshotRows<R>> snapshot(RowType<R> table, long sequence) {
+        return snapshots.nearest(table, sequence);
     }
 }

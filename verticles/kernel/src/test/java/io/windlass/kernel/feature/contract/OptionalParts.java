@@ -7,6 +7,7 @@ import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.JobFeature;
 import io.windlass.kernel.feature.LogReadingFeature;
 import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.feature.RespFeature;
@@ -35,7 +36,7 @@ public final class OptionalParts {
     }
 
     public static <S> Optional<LogJob<S>> dueJob(Feature<S> feature, S committed, Deadlines deadlines) {
-        return feature instanceof LogReadingFeature<S> own ? own.dueJob(committed, deadlines) : Optional.empty();
+        return feature instanceof JobFeature<S> own ? own.dueJob(committed, deadlines) : Optional.empty();
     }
 
     public static <S> List<Command<S>> evictions(

@@ -56,16 +56,7 @@ final class PastTransit {
         this.lastEvent = sums.isEmpty() ? 0 : now.sequence();
     }
 
-    /** Goes on where an earlier step has stopped. */
-    PastTransit(int tenant, Progress progress) {
-        this.tenant = tenant;
-        this.checksumOf = 0;
-        this.lastEvent = progress.lastEvent;
-        this.nextEvent = progress.nextEvent;
-        sums.putAll(progress.sums);
-    }
-
-    /** Its state between two steps. */
+    /** Its state, as it is relayed. */
     record Progress(Map<Currency, BigInteger> sums, long lastEvent, long nextEvent) {}
 
     Progress progress() {

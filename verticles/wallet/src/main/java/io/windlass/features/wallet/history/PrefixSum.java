@@ -1,11 +1,10 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.history.PastBalances.PastBooks;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
-import io.windlass.features.wallet.standing.AccountProfile;
-import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -19,8 +18,6 @@ import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +35,7 @@ public record PrefixSum(
         Optional<PastCut> cut,
         @Since(5) Optional<LocalDate> valueDate) implements Lookup<Wallets, PrefixSum.Part> {
     /** The accounts that one step adds. */
-    private static final int ACCOUNTS_MAX = 500;
+    private static final int ACCOUNTS_MAX = 2_048;
 
     /** A request for the sums of the accounts with a prefix. */
     public record SumRequest(
@@ -157,95 +154,45 @@ public record PrefixSum(
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
 
-        if (cut.isEmpty()) {
-            return walk(state, prefix, Part.empty(state, now), new BitSet(), own);
+        Optional<Answer> refusal = cut.flatMap(past -> past.refusal(state, now));
+        if (refusal.isPresent()) {
+            return new Finding.Found<>(refusal.get());
         }
-        return cut.get()
-                .refusal(state, now)
-                .<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(() -> new Finding.Traced<>(log -> {
-                    Moment then = log.moment(cut.get().sequence(log));
-                    return rows -> walk(rows, prefix, Part.empty(rows, then), new BitSet(), own);
-                }));
-    }
-
-    /** Adds the accounts from the id {@code first} on; {@code valued} collects those added by value date. */
-    private Finding<Wallets> walk(Wallets state, String first, Part part, BitSet valued, Consumer<Part> own) {
-        SortedAccounts sorted = state.part(SortedAccounts.class);
-        if (!sorted.extend()) {
-            return new Finding.Traced<>(log -> rows -> walk(rows, first, part, valued, own));
-        }
-        List<WalletAccount> accounts = sorted.from(tenant, prefix, first, ACCOUNTS_MAX);
-        if (accounts.isEmpty()) {
-            return valued.isEmpty() ? Lookup.done(own, part) : addShifts(part, valued, own);
-        }
-        String next = state.idOf(accounts.get(accounts.size() - 1).profile()) + Character.MIN_VALUE;
-        if (valueDate.isPresent()) {
-            return addAsBooked(part, accounts, valued, rows -> walk(rows, next, part, valued, own));
-        }
-        List<WalletAccount> changed = new ArrayList<>();
-        for (WalletAccount account : accounts) {
-            if (account.lastSequence() > part.moment.sequence()) {
-                changed.add(account);
-            } else {
-                add(part, account.profile(), account.standing(), state);
-            }
-        }
-        return new Finding.Traced<>(log -> StandingHistory.read(
-                log,
-                changed,
-                part.moment.sequence(),
-                found -> again -> rows -> {
-                    found.forEach(past -> add(part, past.account().profile(), past.standing(), rows));
-                    return walk(rows, next, part, valued, own);
-                }));
-    }
-
-    /** Adds the balances as they were booked by the end of the value date. */
-    private Finding<Wallets> addAsBooked(
-            Part part, List<WalletAccount> accounts, BitSet valued, Function<Wallets, Finding<Wallets>> then) {
-        long end = part.moment.sequence();
         return new Finding.Traced<>(log -> {
-            long booked = ValueTrail.bookedBy(log, valueDate.orElseThrow().toEpochDay());
-            Map<AccountProfile, Long> balances = accounts.stream()
-                    .filter(one -> one.lastSequence() <= end
-                            || new AccountTrail(log, one).until(end).isPresent())
-                    .collect(Collectors.toMap(
-                            WalletAccount::profile, one -> new ValueTrail(log, one, end).posted(booked)));
-            return state -> {
-                balances.forEach((account, posted) -> {
-                    valued.set(ValueDateIndex.number(account.handle()));
-                    long count = state.stripes().isAway(account.name(), part.moment) ? 0 : 1;
-                    part.sums.merge(
-                            state.currency(account.currency()),
-                            Totals.ofPosted(count, BigInteger.valueOf(posted)),
-                            Totals::plus);
-                });
-                return then.apply(state);
-            };
+            Moment then = cut.map(past -> log.moment(past.sequence(log))).orElse(now);
+            PastBooks books = new PastBooks(log, then.sequence(), valueDate, valueDate.isEmpty());
+            return add(books, prefix, again -> rows -> Lookup.done(own, part(books, then, rows)));
         });
     }
 
-    private Finding<Wallets> addShifts(Part part, BitSet valued, Consumer<Part> own) {
-        return new Finding.Traced<>(log -> ValueTrail.corrections(
-                log,
-                valued,
-                valueDate.orElseThrow(),
-                part.moment.sequence(),
-                shifts -> again -> state -> {
-                    shifts.forEach((of, sum) -> part.sums.merge(
-                            state.currency(of.currency()), Totals.ofPosted(0, sum.posted()), Totals::plus));
-                    return Lookup.done(own, part);
-                }));
+    /** Adds the accounts from the id {@code first} on. */
+    private Function<Wallets, Finding<Wallets>> add(PastBooks books, String first, Finding.Trace<Wallets> then) {
+        return state -> {
+            SortedAccounts sorted = state.part(SortedAccounts.class);
+            if (!sorted.extend()) {
+                return new Finding.Traced<>(log -> add(books, first, then));
+            }
+            List<WalletAccount> accounts = sorted.from(tenant, prefix, first, ACCOUNTS_MAX);
+            if (accounts.isEmpty()) {
+                return books.read(then).apply(state);
+            }
+            String next = state.idOf(accounts.get(accounts.size() - 1).profile()) + Character.MIN_VALUE;
+            accounts.forEach(account -> books.add(account, state));
+            return new Finding.Traced<>(log -> add(books, next, then));
+        };
     }
 
-    private static void add(Part part, AccountProfile account, Balances standing, Wallets state) {
-        Totals one = new Totals(
-                state.stripes().isAway(account.name(), part.moment) ? 0 : 1,
-                BigInteger.valueOf(standing.posted()),
-                BigInteger.valueOf(standing.held()),
-                BigInteger.valueOf(standing.incoming()),
-                BigInteger.valueOf(standing.available()));
-        part.sums.merge(state.currency(account.currency()), one, Totals::plus);
+    /** A striped account counts once, in the partition of its name. */
+    private static Part part(PastBooks books, Moment then, Wallets state) {
+        Part part = Part.empty(state, then);
+        books.atCut
+                .totals()
+                .forEach((group, sum) -> part.sums.merge(
+                        state.currency(group.of().currency()),
+                        group.isAway() ? sum.plus(Totals.ofPosted(-sum.accounts, BigInteger.ZERO)) : sum,
+                        Totals::plus));
+        books.corrections.forEach(
+                (of, sum) -> part.sums.merge(state.currency(of.currency()), Totals.ofPosted(0, sum), Totals::plus));
+        return part;
     }
 }

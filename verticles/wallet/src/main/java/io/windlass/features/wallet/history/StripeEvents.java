@@ -162,7 +162,7 @@ record StripeEvents(
             };
         };
         var readers = Map.of(stripe, nearest.andThen(opening).andThen(closing).andThen(balance));
-        return state -> state.part(ValueDateIndex.class).read(readers, end, page);
+        return state -> ValueDateIndex.read(readers, end, page);
     }
 
     private long day(LoggedEvents.Logged<Wallets> logged) {

@@ -67,9 +67,8 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             this(partition, sequence, new TreeMap<>());
         }
 
-        void addAccount(Currency currency, AccountKind kind, BigInteger sum) {
-            BigInteger customers = kind == AccountKind.CUSTOMER ? sum : BigInteger.ZERO;
-            add(new Line(currency, sum, customers, BigInteger.ZERO, 1));
+        void addAccounts(Currency currency, boolean areCustomers, BigInteger sum, long count) {
+            add(new Line(currency, sum, areCustomers ? sum : BigInteger.ZERO, BigInteger.ZERO, count));
         }
 
         /** Moves money from the clearing accounts to accounts that have been counted. */
@@ -148,10 +147,11 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         cut.forEach(AccountRow.ROWS, row -> {
             if (tenants.test(row.tenant())) {
                 partOf.apply(row.tenant())
-                        .addAccount(
+                        .addAccounts(
                                 currencies.get(row.currency()),
-                                row.kind(),
-                                BigInteger.valueOf(row.standing().posted()));
+                                row.kind() == AccountKind.CUSTOMER,
+                                BigInteger.valueOf(row.standing().posted()),
+                                1);
             }
         });
         cut.forEach(Transit.ROWS, row -> {

@@ -135,8 +135,8 @@ record ValueTrail(LoggedEvents<Wallets> log, WalletAccount account, long end) {
         Map<AccountClass, ShiftedBalance> sums = new HashMap<>();
         Consumer<Shift> reader = shift -> sums.computeIfAbsent(shift.of(), any -> new ShiftedBalance(place, booked, 0))
                 .accept(shift);
-        return state -> state.part(ValueDateIndex.class)
-                .read(accounts, end, reader, again -> then.apply(sums).read(again));
+        return state -> ValueDateIndex.read(
+                accounts, end, reader, again -> then.apply(sums).read(again));
     }
 
     /** Goes on with the balances at the end of {@code day}, as booked up to the sequence {@code end}. */
@@ -150,8 +150,7 @@ record ValueTrail(LoggedEvents<Wallets> log, WalletAccount account, long end) {
         long booked = bookedBy(log, place.day);
         Map<WalletAccount, ShiftedBalance> all = new HashMap<>();
         accounts.forEach(account -> all.put(account, new ValueTrail(log, account, end).balance(place, booked)));
-        return state -> state.part(ValueDateIndex.class)
-                .read(all, end, again -> then.apply(all).read(again));
+        return state -> ValueDateIndex.read(all, end, again -> then.apply(all).read(again));
     }
 
     /** Keeps the first or the last {@code count} shifts between two places. */

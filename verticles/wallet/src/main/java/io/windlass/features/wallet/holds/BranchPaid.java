@@ -29,6 +29,7 @@ public record BranchPaid(PayBranch cause, Share rest, Posting to)
         int coordinator = ChannelAddress.partition(cause.arrival().from());
         state.channels().receive(cause.arrival());
         state.post(to, moment.sequence());
+        Share.keepDate(state, cause.shares(), moment);
         long weight = TransitChecksums.weight(cause.id().account(), rest.account());
         state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid(), weight, moment);
         TccGroups.of(state).expect(cause.id(), rest);

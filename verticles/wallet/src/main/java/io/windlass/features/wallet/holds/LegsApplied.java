@@ -85,6 +85,7 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
 
     void evolve(Wallets state, int tenant, Moment moment) {
         postings.forEach(posting -> state.post(posting, moment.sequence()));
+        Share.keepDate(state, shares, moment);
         for (Share share : shares) {
             if (share.gives()) {
                 state.volumes.count(tenant, share.currency(), -share.amount(), moment);

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.DatedBlocks;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -23,10 +24,14 @@ public sealed interface ArchivalCommand extends WalletCommand {
                         committed.heritage().departed().due()));
     }
 
-    /** A cluster that writes format 4 refuses the first command, and takes the second. */
+    /** A cluster refuses the commands of later formats, and takes the others. */
     private static Stream<Command<Wallets>> beginnings(Wallets committed) {
-        if (committed.volumes.sums.hasBegun() || !committed.checkpoints().isDue()) {
+        if (committed.checkpoints().dated().hasBegun()
+                || !committed.checkpoints().isDue()) {
             return Stream.empty();
+        }
+        if (committed.volumes.sums.hasBegun()) {
+            return Stream.of(new IndexValueDates(0, 1, List.of()));
         }
         return committed.checkpoints().hasBegun()
                 ? Stream.of(new BeginVolumes())
@@ -90,6 +95,21 @@ public sealed interface ArchivalCommand extends WalletCommand {
             return handles.stream().allMatch(departed::isInMemory)
                             && neighbours.stream().noneMatch(departed::has)
                     ? Outcome.logged(new ArchivalEvent.DepartedArchived(this))
+                    : Outcome.answered(Answer.done());
+        }
+    }
+
+    /**
+     * Lists the blocks with value dates among the older events from {@code first} on, before {@code next}. With 0 as
+     * {@code first} it begins the {@link DatedBlocks}.
+     */
+    @Message(value = 0x016D, format = 6)
+    record IndexValueDates(long first, long next, List<Long> blockEnds) implements ArchivalCommand {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return state.checkpoints().hasBegun()
+                            && state.checkpoints().dated().unread().first() == first
+                    ? Outcome.logged(new ArchivalEvent.ValueDatesIndexed(this))
                     : Outcome.answered(Answer.done());
         }
     }

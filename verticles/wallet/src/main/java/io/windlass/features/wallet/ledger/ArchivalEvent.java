@@ -69,4 +69,13 @@ public sealed interface ArchivalEvent extends DescribedEvent<Wallets> {
             departed.compact(cause.neighbours());
         }
     }
+
+    /** The index of value dates has begun, or has taken in more of the older events. */
+    @Message(value = 0x01ED, format = 6)
+    record ValueDatesIndexed(ArchivalCommand.IndexValueDates cause) implements ArchivalEvent, RecordEvent<Wallets> {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            state.checkpoints().dated().keepOlder(cause.blockEnds(), cause.next(), moment.sequence());
+        }
+    }
 }

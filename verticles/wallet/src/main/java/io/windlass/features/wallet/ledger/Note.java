@@ -306,11 +306,26 @@ public record Note(
 
     /** Whether the encoded note at {@code at} has an original. */
     public static boolean isReversal(byte[] bytes, int at) {
+        return (bytes[flagsAt(bytes, at)] & (AMOUNT | REST)) != 0;
+    }
+
+    /** Whether it has a {@link #valueDate}. The usual note is not decoded. */
+    public static boolean isDated(byte[] bytes, int at) {
+        int flags = flagsAt(bytes, at);
+        if ((bytes[flags] & (AMOUNT | REST | DETAILS)) == DETAILS) {
+            return LittleEndian.u32(bytes, flags + 1) != NO_DAY;
+        }
+        Source note = new Source(bytes);
+        note.position(at);
+        return read(note).valueDate().isPresent();
+    }
+
+    private static int flagsAt(byte[] bytes, int at) {
         int next = at + Short.BYTES + LittleEndian.u16(bytes, at);
         for (int texts = 2 * LittleEndian.u8(bytes, next++); texts > 0; texts--) {
             next += Short.BYTES + LittleEndian.u16(bytes, next);
         }
-        return (bytes[next] & (AMOUNT | REST)) != 0;
+        return next;
     }
 
     /** Reads what {@link #write} wrote. */

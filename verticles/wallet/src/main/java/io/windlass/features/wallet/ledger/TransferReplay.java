@@ -72,7 +72,7 @@ public final class TransferReplay {
         return events.type(event) == WalletEvent.TRANSFER_NOTED && readNoted(events.bytes(), events.body(event), i);
     }
 
-    /** False for a reversal, which changes further rows. */
+    /** False for a reversal and for a value date, which change further rows. */
     private boolean readNoted(byte[] frame, int at, int i) {
         Source body = new Source(frame);
         body.position(at);
@@ -84,7 +84,8 @@ public final class TransferReplay {
         transfers.setHandles(i, from.handle(), to.handle());
         transfers.balances[2 * i] = from.posted();
         transfers.balances[2 * i + 1] = to.posted();
-        return transfer.note().original().isEmpty();
+        return transfer.note().original().isEmpty()
+                && transfer.note().valueDate().isEmpty();
     }
 
     /** Applies the events from {@code from} on; returns the first that it leaves. A {@link Wallets#flush} is due. */

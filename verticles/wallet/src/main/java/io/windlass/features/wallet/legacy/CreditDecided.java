@@ -43,6 +43,7 @@ public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> reje
             state.reversals().take(transfer);
             int owing = ChannelAddress.partition(arrival.from());
             state.crossings().book(owing, transfer, -transfer.amount(), moment);
+            state.checkpoints().keepDate(transfer.note(), moment);
         });
         state.channels()
                 .send(

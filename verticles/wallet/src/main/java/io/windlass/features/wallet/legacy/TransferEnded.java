@@ -46,6 +46,7 @@ public record TransferEnded(
         if (cause.rejection().isEmpty()) {
             transfer.countSucceeded(state, moment);
             state.crossings().book(partition, transfer, transfer.amount(), moment);
+            state.checkpoints().keepDate(transfer.note(), moment);
         } else {
             state.reversals().keep(transfer);
         }

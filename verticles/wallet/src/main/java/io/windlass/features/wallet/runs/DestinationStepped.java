@@ -66,6 +66,7 @@ public record DestinationStepped(
         if (demand == Demand.CONFIRM) {
             Transfer transfer = voucher.transfer();
             Share.taken(0, transfer, link.other()).book(state, link.other(), voucher.tenant(), moment);
+            state.checkpoints().keepDate(transfer.note(), moment);
             state.reversals().take(transfer);
         }
     }

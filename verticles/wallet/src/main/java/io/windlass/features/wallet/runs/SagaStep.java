@@ -114,6 +114,9 @@ final class SagaStep extends CompactStep {
         } else if (hasSucceeded()) {
             long owed = kind == SETTLED ? voucher.amount() : -voucher.amount();
             state.crossings().stage(other, voucher.tenant(), voucher.currency(), owed, moment);
+            if (voucher.isDated()) {
+                state.checkpoints().dated().keep(moment.sequence());
+            }
         }
         if (voucher.isReversal()) {
             reverse(state.reversals(), voucher.with(own, kind != CREDITED).transfer());

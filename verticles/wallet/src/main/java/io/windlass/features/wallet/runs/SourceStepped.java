@@ -8,6 +8,7 @@ import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.StepEvent;
 import io.windlass.features.wallet.ledger.StepEvent.StepAccount;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.Begun;
 import io.windlass.features.wallet.tcc.Share;
@@ -127,7 +128,9 @@ public record SourceStepped(
                 state.reversals().give(voucher.transfer());
             }
         } else if (kind == Kind.DECIDED) {
-            Share.given(0, voucher.transfer(), link.other()).book(state, link.other(), voucher.tenant(), moment);
+            Transfer transfer = voucher.transfer();
+            Share.given(0, transfer, link.other()).book(state, link.other(), voucher.tenant(), moment);
+            state.checkpoints().keepDate(transfer.note(), moment);
             open.decide(source.name(), this, moment);
         } else {
             if (kind == Kind.FINISHED) {

@@ -46,6 +46,7 @@ public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> pos
             Share.reverse(state, shares, true);
             return;
         }
+        Share.keepDate(state, shares, moment);
         for (Share share : shares) {
             int other = share.other() == Leg.HERE ? coordinator : share.other();
             share.book(state, other, cause.tenant(), moment);

@@ -92,6 +92,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
             group.reverse(state, false);
             group.legs().forEach(leg -> leg.transfer().countSucceeded(state, moment));
             post(state, moment);
+            state.checkpoints().keepDate(group.first().note(), moment);
             state.decide(group.first().decided(moment));
         }
 

@@ -30,6 +30,7 @@ public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> share
             return;
         }
         post(state, moment);
+        Share.keepDate(state, shares, moment);
         // The first share is that of the first payer.
         long balance = postings.get(0).posted();
         OpenGroup decided = group.confirmed(balance, moment);

@@ -96,6 +96,13 @@ public record Share(
         state.crossings().book(partition, tenant, currency, -amount, weight, moment);
     }
 
+    /** Indexes the value date of the shares that an event has posted. */
+    public static void keepDate(Wallets state, List<Share> shares, Moment moment) {
+        if (!shares.isEmpty()) {
+            state.checkpoints().keepDate(shares.get(0).note, moment);
+        }
+    }
+
     /** Records the reversals that {@code shares} pay, or undoes that. */
     static void reverse(Wallets state, List<Share> shares, boolean isUndone) {
         for (Share share : shares) {

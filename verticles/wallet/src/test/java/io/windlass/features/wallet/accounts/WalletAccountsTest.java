@@ -72,7 +72,7 @@ class WalletAccountsTest {
         assertEquals("invalid-id account_id", open("\ta", "currency", "USD"));
         assertEquals("invalid-field affinity", open("family:a", "currency", "USD"));
         assertTrue(open("family:a", "currency", "USD", "affinity", true).startsWith("CREATED"));
-        assertEquals("amount-scale overdraft_limit", open("a", "currency", "JPY", "overdraft_limit", "1.0"));
+        assertEquals("amount-scale overdraft_limit", open("a", "currency", "JPY", "overdraft_limit", "1.5"));
         assertEquals(
                 "invalid-field overdraft_limit",
                 open("a", "currency", "JPY", "kind", "system", "overdraft_limit", "1"));
@@ -150,7 +150,7 @@ class WalletAccountsTest {
         int logged = wallet.logged();
         assertTrue(limit("alice", "4.00").startsWith("DONE"));
         assertEquals(logged, wallet.logged());
-        assertEquals("amount-scale overdraft_limit", limit("alice", "4.000"));
+        assertEquals("amount-scale overdraft_limit", limit("alice", "4.001"));
         assertEquals("invalid-state-transition {}", limit("bank", "1"));
     }
 

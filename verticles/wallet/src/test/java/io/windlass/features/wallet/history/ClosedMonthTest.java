@@ -16,6 +16,7 @@ import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.rule.CommandId;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What an auditor has been sent stays as it was. */
 class ClosedMonthTest {
     private static final String REVERSE = "POST /v1/transfers/{transfer_id}/reverse";
+    private static final String TRIAL = "GET /v1/audit/trial-balance";
+    private static final String QUERY = "POST /v1/balances/query";
+    private static final String SUM = "GET /v1/balances/sum";
     private static final String OLD = "2020-02-29";
 
     private PartitionedWallet wallet;
@@ -109,6 +113,46 @@ class ClosedMonthTest {
                                 "1",
                                 "value_date",
                                 OLD)));
+    }
+
+    @Test
+    void laterBookingsAndASplitChangeNeitherAClosedMonthNorThePagesOfItsStatement() {
+        open(2);
+        List.of("a", "b", "c").forEach(id -> wallet.transfer(id, "bank", in(4), "7", "value_date", OLD));
+        String books = wallet.call(TRIAL, Map.of("value_date", OLD));
+        String time = values("time", wallet.read(in(4), "/balance")).get(0);
+        Map<String, String> pages = new HashMap<>();
+        List.of("bank", in(4))
+                .forEach(id -> pages.put(id, wallet.read(id, "/statement", "last_value_date", OLD, "limit", 1L)));
+
+        wallet.transfer("late", "bank", in(4), "7", "value_date", OLD);
+        wallet.split();
+        wallet.transfer("later", "bank", in(4), "7", "value_date", OLD);
+
+        assertEquals(
+                books,
+                wallet.call(
+                        TRIAL,
+                        Map.of("value_date", OLD, "cut", values("cut", books).get(0))));
+        has(wallet.read(in(4), "/balance", "value_date", OLD, "at_time", time), "'posted':'21.00'");
+        has(wallet.read(in(4), "/balance", "value_date", OLD), "'posted':'35.00'");
+        String cut = values("cut", books).get(0);
+        has(wallet.call(SUM, Map.of("prefix", "bank", "value_date", OLD, "cut", cut)), "'posted':'-21.00'");
+        has(
+                wallet.call(
+                        QUERY,
+                        Map.of(
+                                "accounts",
+                                List.of("bank", "nobody", "bank"),
+                                "value_date",
+                                OLD,
+                                "cut",
+                                List.of(cut.split(",")))),
+                "'posted':'-21.00'",
+                "'missing':['nobody']");
+        pages.forEach((id, page) -> assertEquals(
+                List.of("a", "b", "c"),
+                values("transaction_id", rows(id, page, 1).toString())));
     }
 
     private void finish(String endpoint, Map<String, Object> fields, Object... more) {

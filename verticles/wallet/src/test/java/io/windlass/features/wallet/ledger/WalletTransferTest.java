@@ -137,7 +137,7 @@ class WalletTransferTest {
         for (String bad : List.of("", "-1", "01", "1.", ".5", "1e3", " 1", "+1", "1.0000000000")) {
             assertEquals("amount-format amount", wallet.transfer("t", "bank", "alice", bad));
         }
-        assertEquals("amount-scale amount", wallet.transfer("t", "bank", "alice", "1.000"));
+        assertEquals("amount-scale amount", wallet.transfer("t", "bank", "alice", "1.0010"));
         assertEquals("amount-not-positive amount", wallet.transfer("t", "bank", "alice", "0.00"));
         assertEquals("amount-out-of-range amount", wallet.transfer("t", "bank", "alice", "92233720368547758.08"));
         assertEquals("invalid-id transaction_id", wallet.transfer("a\tb", "bank", "alice", "1"));
