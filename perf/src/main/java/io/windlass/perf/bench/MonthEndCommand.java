@@ -50,7 +50,8 @@ final class MonthEndCommand implements Runnable {
                 reportSeconds = report(node, middle);
                 figures.number("rate_beside_ratio", ratioBeside(node, load, middle));
             }
-            double replaySeconds = Rebuilt.secondsUntil(scratch.path().resolve("data"), middle);
+            double replaySeconds = Rebuilt.of(scratch.path().resolve("data"), "--to", middle.toString())
+                    .number("seconds");
             figures.number("report_s", reportSeconds)
                     .number("replay_s", replaySeconds)
                     .number("report_to_replay_ratio", reportSeconds / replaySeconds)

@@ -23,6 +23,11 @@ import java.util.function.Supplier;
 
 /** Answers questions from committed rows, reading the log or the archive if needed. */
 final class Inquiries {
+    /** A report pauses for each event that was committed during its last step, up to a limit. */
+    private static final long PAUSE_NANOS_PER_EVENT = 3_000;
+
+    private static final long PAUSE_EVENTS_MAX = 30_000;
+
     private final Loop loop;
     private final EventLookup lookup;
     private final Naming naming;
@@ -199,6 +204,9 @@ final class Inquiries {
 
         private Optional<Patience> patience = Optional.empty();
 
+        /** The newest sequence when its last trace began; none before the first. */
+        private long tracedAt = Long.MAX_VALUE;
+
         Inquiry(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
             this.hosted = hosted;
             this.question = question;
@@ -226,7 +234,13 @@ final class Inquiries {
             } else if (finding instanceof Finding.Awaited<S> awaited) {
                 await(awaited, newest);
             } else if (finding instanceof Finding.Traced<S> traced) {
-                trace(traced, newest);
+                long events =
+                        traced.givesWay() ? Math.min(PAUSE_EVENTS_MAX, now.get().sequence() - tracedAt) : 0;
+                if (events > 0) {
+                    loop.schedule(() -> trace(traced, newest), events * PAUSE_NANOS_PER_EVENT);
+                } else {
+                    trace(traced, newest);
+                }
             } else if (mayWait()) {
                 ((Finding.Later<S>) finding)
                         .source()
@@ -279,6 +293,7 @@ final class Inquiries {
         }
 
         private void trace(Finding.Traced<S> traced, Moment newest) {
+            tracedAt = now.get().sequence();
             if (mayWait()) {
                 lookup.trace(
                         hosted,

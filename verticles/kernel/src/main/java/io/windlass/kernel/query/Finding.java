@@ -39,8 +39,13 @@ public sealed interface Finding<S> {
      * The answer needs many events, which are read one after the other on a worker.
      *
      * @param trace reads the events
+     * @param givesWay whether it is a step of a long report, which pauses while the partition is busy with writes
      */
-    record Traced<S>(Trace<S> trace) implements Finding<S> {}
+    record Traced<S>(Trace<S> trace, boolean givesWay) implements Finding<S> {
+        public Traced(Trace<S> trace) {
+            this(trace, false);
+        }
+    }
 
     /**
      * The answer arrives asynchronously from outside the partition.

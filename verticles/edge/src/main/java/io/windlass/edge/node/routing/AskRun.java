@@ -113,7 +113,7 @@ final class AskRun<S> {
 
         private Finding<S> limited(Finding<S> finding) {
             if (finding instanceof Finding.Traced<S> traced) {
-                return new Finding.Traced<>(log -> traced.trace().read(log).andThen(this::limited));
+                return new Finding.Traced<>(log -> traced.trace().read(log).andThen(this::limited), traced.givesWay());
             }
             if (!(finding instanceof Finding.Awaited<S> awaited)) {
                 return finding;

@@ -33,9 +33,11 @@ record DroppableQuestion<S>(Question<S> question, BooleanSupplier hasLeft) imple
         if (!(finding instanceof Finding.Traced<S> traced)) {
             return finding;
         }
-        return new Finding.Traced<>(log -> hasLeft.getAsBoolean()
-                ? committed -> dropped()
-                : traced.trace().read(log).andThen(this::droppable));
+        return new Finding.Traced<>(
+                log -> hasLeft.getAsBoolean()
+                        ? committed -> dropped()
+                        : traced.trace().read(log).andThen(this::droppable),
+                traced.givesWay());
     }
 
     private Finding<S> dropped() {

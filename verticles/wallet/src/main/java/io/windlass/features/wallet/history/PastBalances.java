@@ -215,9 +215,9 @@ final class PastBalances {
         });
     }
 
-    /** Lets other readers of the log have their turn, and ends the question if its client has left. */
+    /** Lets writes and other readers have their turn, and ends the question if its client has left. */
     private static Function<Wallets, Finding<Wallets>> later(Finding.Trace<Wallets> step) {
-        return state -> new Finding.Traced<>(step);
+        return state -> new Finding.Traced<>(step, /* givesWay= */ true);
     }
 
     private BitSet wanted() {

@@ -133,7 +133,9 @@ public record PastTrialBalance(int tenant, PastCut past, Optional<LocalDate> val
                         .filter(account -> account.profile().tenant() == tenant)
                         .forEach(account -> books.add(account, state));
                 boolean hasMore = first + ACCOUNTS_MAX <= state.accountCount();
-                return new Finding.Traced<>(log -> hasMore ? add(books, first + ACCOUNTS_MAX, then) : books.read(then));
+                return new Finding.Traced<>(
+                        log -> hasMore ? add(books, first + ACCOUNTS_MAX, then) : books.read(then),
+                        /* givesWay= */ hasMore);
             };
         }
 

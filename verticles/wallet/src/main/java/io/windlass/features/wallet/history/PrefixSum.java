@@ -178,7 +178,7 @@ public record PrefixSum(
             }
             String next = state.idOf(accounts.get(accounts.size() - 1).profile()) + Character.MIN_VALUE;
             accounts.forEach(account -> books.add(account, state));
-            return new Finding.Traced<>(log -> add(books, next, then));
+            return new Finding.Traced<>(log -> add(books, next, then), /* givesWay= */ accounts.size() == ACCOUNTS_MAX);
         };
     }
 
