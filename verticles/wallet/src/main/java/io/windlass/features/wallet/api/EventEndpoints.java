@@ -1,7 +1,7 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.history.BalancesQuery;
-import io.windlass.features.wallet.history.BalancesRequest;
+import io.windlass.features.wallet.history.BalancesQuery.BalancesRequest;
 import io.windlass.features.wallet.history.EventCursor;
 import io.windlass.features.wallet.history.EventCut;
 import io.windlass.features.wallet.history.EventPage;
