@@ -69,9 +69,11 @@ final class Split {
     /** The legs with their amounts, without those that get nothing. */
     static Read<List<Wanted>> of(Request request, List<Wanted> legs, LegRoles roles) {
         if (request.find(TOTAL).isEmpty()) {
-            return request.find(CURRENCY).isPresent()
-                            || legs.stream().anyMatch(leg -> leg.isRelative() || leg.isMarked())
-                    ? invalid("amount", "percent, rest, share and currency need the amount of the group")
+            if (legs.stream().anyMatch(Wanted::isMarked)) {
+                return invalid("amount", "share needs the amount of the group");
+            }
+            return request.find(CURRENCY).isPresent() || legs.stream().anyMatch(Wanted::isRelative)
+                    ? invalid("amount", "percent, rest and currency need the amount of the group")
                     : Read.good(legs);
         }
         List<String> codes = Stream.concat(
@@ -112,7 +114,7 @@ final class Split {
             return invalid(
                     "legs",
                     "an account funds the payer of the rest and also pays a third party, so the rest is unclear:"
-                            + " mark each leg with share");
+                            + " give each leg an amount, and the group none");
         }
         for (List<Wanted> ofPayer : passedOn.values()) {
             List<Wanted> capped = ofPayer.stream()
@@ -120,7 +122,7 @@ final class Split {
                     .toList();
             if (ofPayer.stream().anyMatch(Wanted::isRest) || sum(capped).compareTo(BigDecimal.valueOf(total)) > 0) {
                 return invalid(
-                        "legs", "only one share takes the rest, and nobody pays more than the amount of the group");
+                        "legs", "only one leg takes the rest, and nobody pays more than the amount of the group");
             }
             // Without marks a payer's legs are rounded together, so that it pays no odd cent twice.
             String payer = ofPayer.get(0).text(WalletFields.FROM);
@@ -136,7 +138,7 @@ final class Split {
             return invalid(
                     "legs",
                     "the legs must add up to the amount of the group; one of them may take the rest."
-                            + " Mark with share which legs count");
+                            + " Money that a receiver passes on does not count");
         }
         takers.forEach(leg -> shares[leg.index()] = rest);
         round(paying);
