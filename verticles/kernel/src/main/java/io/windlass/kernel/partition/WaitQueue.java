@@ -10,8 +10,8 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class WaitQueue {
     private final Set<Object> targets = new HashSet<>();
 
     /** The subjects of the commands that wait, for each batch. */
-    private final Map<PostponedItems, PostponedItems> batches = new IdentityHashMap<>();
+    private final Map<PostponedItems, PostponedItems> batches = new HashMap<>();
 
     private long bytes;
 

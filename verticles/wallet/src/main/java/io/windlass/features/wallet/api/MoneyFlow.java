@@ -28,7 +28,7 @@ record MoneyFlow(List<Wanted> legs, Function<Wanted, String> receiver) {
                 .filter(leg -> leg.isRest() || !hasRest)
                 .map(MoneyFlow::payer)
                 .distinct()
-                .sorted(hasMarks() ? Comparator.naturalOrder() : (one, other) -> 0)
+                .sorted(Comparator.comparing(name -> hasMarks() ? name : ""))
                 .toList();
     }
 

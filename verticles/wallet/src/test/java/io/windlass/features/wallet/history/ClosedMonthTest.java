@@ -4,6 +4,7 @@ import static io.windlass.features.wallet.PartitionedWallet.has;
 import static io.windlass.features.wallet.PartitionedWallet.in;
 import static io.windlass.features.wallet.PartitionedWallet.order;
 import static io.windlass.features.wallet.history.ValueDatesTest.leg;
+import static io.windlass.features.wallet.history.ValueDatesTest.rows;
 import static io.windlass.features.wallet.history.ValueDatesTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -15,13 +16,11 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.rule.CommandId;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +51,11 @@ class ClosedMonthTest {
         Supplier<List<String>> statements = () -> Stream.of("bank", in(4))
                 .flatMap(id -> Stream.of(
                         wallet.read(id, "/statement", "last_value_date", OLD, "at_time", time),
-                        rows(id, wallet.read(id, "/statement", "order", "desc", "limit", 1L, "at_time", time), 1)
+                        rows(
+                                        wallet,
+                                        id,
+                                        wallet.read(id, "/statement", "order", "desc", "limit", 1L, "at_time", time),
+                                        1)
                                 .toString()))
                 .toList();
         List<String> sent = statements.get();
@@ -152,21 +155,12 @@ class ClosedMonthTest {
                 "'missing':['nobody']");
         pages.forEach((id, page) -> assertEquals(
                 List.of("a", "b", "c"),
-                values("transaction_id", rows(id, page, 1).toString())));
+                values("transaction_id", rows(wallet, id, page, 1).toString())));
     }
 
     private void finish(String endpoint, Map<String, Object> fields, Object... more) {
         wallet.call(endpoint, fields, more);
         wallet.carryAll();
         has(wallet.call(endpoint, fields, more), "SUCCEEDED");
-    }
-
-    private List<String> rows(String account, String page, long limit) {
-        List<String> rows = new ArrayList<>();
-        Pattern.compile("\\{\"position[^}]*").matcher(page).results().forEach(row -> rows.add(row.group()));
-        for (String cursor : values("next_cursor", page)) {
-            rows.addAll(rows(account, wallet.read(account, "/statement", "cursor", cursor, "limit", limit), limit));
-        }
-        return rows;
     }
 }

@@ -226,7 +226,7 @@ class ValueDatesTest {
                 page,
                 "'balance':'" + balance + ".00','at':'" + first,
                 "'balance':'" + balance(account, last) + ".00','at':'" + last);
-        List<String> rows = rows(account, page, limit);
+        List<String> rows = rows(wallet, account, page, limit);
         if (order.equals("desc")) {
             Collections.reverse(rows);
         }
@@ -245,11 +245,12 @@ class ValueDatesTest {
     }
 
     /** The rows of a page and of all that follow it. */
-    private List<String> rows(String account, String page, long limit) {
+    static List<String> rows(PartitionedWallet wallet, String account, String page, long limit) {
         List<String> rows = new ArrayList<>();
         Pattern.compile("\\{\"position[^}]*").matcher(page).results().forEach(row -> rows.add(row.group()));
         for (String cursor : values("next_cursor", page)) {
-            rows.addAll(rows(account, wallet.read(account, "/statement", "cursor", cursor, "limit", limit), limit));
+            rows.addAll(
+                    rows(wallet, account, wallet.read(account, "/statement", "cursor", cursor, "limit", limit), limit));
         }
         return rows;
     }
