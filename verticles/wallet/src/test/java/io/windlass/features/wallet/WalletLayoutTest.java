@@ -141,6 +141,7 @@ class WalletLayoutTest {
         samples.put("AccountFrozen", new AccountEvent.AccountFrozen(Direction.CREDIT, change, "lost card"));
         samples.put("AccountUnfrozen", new AccountEvent.AccountUnfrozen(change, ""));
         samples.put("AccountClosed", new AccountEvent.AccountClosed(change));
+        samples.put("CustomerMade", new AccountEvent.CustomerMade(change));
         samples.put("LimitSet", new AccountEvent.LimitSet(change));
         samples.put("Transferred", new Transferred(UUID, 7, 0x99, 0x31, 0x32, side(0x33, 0), side(0x34, 0)));
         samples.put(

@@ -9,6 +9,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Direction;
@@ -165,6 +166,32 @@ public sealed interface AccountCommand extends WalletCommand {
                 return WalletCommand.refused(WalletRejection.INVALID_STATE_TRANSITION);
             }
             return Outcome.logged(new AccountEvent.LimitSet(AccountChange.of(account, now.nextLimit(limit))));
+        }
+    }
+
+    /** Makes an external account a customer. Stripes rule that out: no partition could check the funds alone. */
+    @Message(value = 0x017C, format = 6)
+    record MakeCustomer(Target target) implements AccountCommand {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, WalletAccount account, Moment moment) {
+            AccountProfile profile = account.profile();
+            Balances now = account.standing();
+            if (profile.kind() == AccountKind.CUSTOMER) {
+                return asItIs(state, account, moment);
+            }
+            if (profile.kind() != AccountKind.EXTERNAL || now.state().isClosed()) {
+                return refused("only an external account that is not closed can become a customer");
+            }
+            if (state.stripes().has(profile.name())) {
+                return refused("the account is striped: open a customer account, and move the balance there");
+            }
+            return now.available() < 0
+                    ? refused("the account is below zero, with its holds: pay in the difference first")
+                    : Outcome.logged(new AccountEvent.CustomerMade(AccountChange.of(account, now.next(now.state()))));
+        }
+
+        private static Outcome<Wallets> refused(String reason) {
+            return WalletCommand.refused(WalletRejection.INVALID_STATE_TRANSITION, out -> out.text("reason", reason));
         }
     }
 

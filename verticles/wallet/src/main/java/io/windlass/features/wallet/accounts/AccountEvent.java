@@ -169,6 +169,32 @@ public sealed interface AccountEvent extends WalletEvent {
         }
     }
 
+    /** An external account has become a customer. */
+    @Message(value = 0x01FC, format = 6)
+    record CustomerMade(AccountChange change) implements Changed {
+        @Override
+        public void write(Sink sink) {
+            sink.u8(0);
+            change.write(sink);
+        }
+
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            Changed.super.evolve(state, moment);
+            state.makeCustomer(change.handle());
+        }
+
+        @Override
+        public Command<Wallets> cause(Wallets state) {
+            return new AccountCommand.MakeCustomer(change.target(state));
+        }
+
+        static CustomerMade read(Source source) {
+            source.u8();
+            return new CustomerMade(AccountChange.read(source));
+        }
+    }
+
     /**
      * An account's metadata was replaced.
      *

@@ -71,6 +71,13 @@ interface AccountEdit {
         }
     }
 
+    record CustomerRequest(AccountRequest account, @Version Optional<Long> ifVersion) implements AccountEdit {
+        @Override
+        public AccountCommand command(AccountCommand.Target target) {
+            return new AccountCommand.MakeCustomer(target);
+        }
+    }
+
     record MetadataRequest(
             AccountRequest account,
 

@@ -60,7 +60,9 @@ final class AccountEndpoints {
                     104, "/freeze", "Freezes an account for debits, credits or both", AccountEdit.FreezeRequest.class),
             operation(105, "/unfreeze", "Unfreezes an account", AccountEdit.UnfreezeRequest.class),
             operation(106, "/close", "Closes an empty account permanently", AccountEdit.CloseRequest.class),
-            operation(107, "/limit", "Sets the overdraft limit of a customer account", AccountEdit.LimitRequest.class));
+            operation(107, "/limit", "Sets the overdraft limit of a customer account", AccountEdit.LimitRequest.class),
+            operation(
+                    175, "/make-customer", "Makes an external account a customer", AccountEdit.CustomerRequest.class));
 
     static final Endpoint<Wallets> SET_METADATA = change(
             RecordEndpoint.post(135, PATH + "/metadata", Endpoint.Scope.WRITE, "Replaces the metadata of an account"),

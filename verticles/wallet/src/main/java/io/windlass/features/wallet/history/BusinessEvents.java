@@ -13,6 +13,7 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.tcc.GroupWithdrawn;
@@ -55,7 +56,7 @@ public final class BusinessEvents {
             case EventNames.HOLD_REJECTED -> EventTypes.numbers("HoldRefused", "HoldTried", "HoldAnswered");
             case EventNames.HOLD_CAPTURED -> EventTypes.numbers("HoldCaptured", "HoldGroupMoved", "PartEnded");
             case EventNames.HOLD_VOIDED -> EventTypes.numbers("HoldVoided", "HoldGroupMoved", "PartEnded");
-            case EventNames.ACCOUNT_LIMIT_CHANGED -> EventTypes.numbers("LimitSet");
+            case EventNames.ACCOUNT_LIMIT_CHANGED -> EventTypes.numbers("LimitSet", "CustomerMade");
             case EventNames.HOLD_EXPIRED -> EventTypes.numbers("HoldExpired");
             default -> EventTypes.numbers("AccountOpened", "AccountFrozen", "AccountUnfrozen", "AccountClosed");
         };
@@ -182,6 +183,7 @@ public final class BusinessEvents {
             return account(
                     EventNames.ACCOUNT_OPENED,
                     opened.handle(),
+                    opened.opening().kind(),
                     Balances.opened(opened.opening().overdraftLimit()),
                     out -> out.object("metadata", opened.opening().metadata()),
                     moment,
@@ -194,13 +196,14 @@ public final class BusinessEvents {
             name = EventNames.ACCOUNT_UNFROZEN;
         } else if (event instanceof AccountEvent.AccountClosed) {
             name = EventNames.ACCOUNT_CLOSED;
-        } else if (event instanceof AccountEvent.LimitSet) {
+        } else if (event instanceof AccountEvent.LimitSet || event instanceof AccountEvent.CustomerMade) {
             name = EventNames.ACCOUNT_LIMIT_CHANGED;
         } else {
             return Optional.empty();
         }
         AccountChange change = ((AccountEvent.Changed) event).change();
-        return account(name, change.handle(), change.after(), reason(event), moment, state);
+        AccountKind kind = state.profile(change.handle()).kind();
+        return account(name, change.handle(), kind, change.after(), reason(event), moment, state);
     }
 
     /** The members that a client has sent with a freeze or with its end. */
@@ -216,7 +219,7 @@ public final class BusinessEvents {
     }
 
     private static Optional<BusinessEvent> account(
-            String name, long handle, Balances now, Document rest, Moment moment, Wallets state) {
+            String name, long handle, AccountKind kind, Balances now, Document rest, Moment moment, Wallets state) {
         AccountProfile profile = state.profile(handle);
         if (state.stripes().isAway(profile.name(), moment)) {
             return Optional.empty();
@@ -226,7 +229,7 @@ public final class BusinessEvents {
         return Optional.of(new BusinessEvent(name, profile.tenant(), List.of(accountId), out -> {
             out.text("account_id", accountId);
             out.text("currency", money.code());
-            out.text("kind", profile.kind().word());
+            out.text("kind", kind.word());
             out.text("state", now.state().name());
             out.text("overdraft_limit", money.format(now.overdraftLimit()));
             rest.write(out);

@@ -70,6 +70,11 @@ public record AccountRow(
         return (int) packed & 0xFF;
     }
 
+    /** Clears the kind, since a customer has the code 0. */
+    static void makeCustomer(long[] words, int at) {
+        words[at + PACKED] &= ~0xFF00L;
+    }
+
     static boolean isCustomer(long packed) {
         return kindCode(packed) == AccountKind.CUSTOMER.code();
     }

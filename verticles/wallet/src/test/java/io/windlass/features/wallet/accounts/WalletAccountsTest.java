@@ -155,6 +155,31 @@ class WalletAccountsTest {
     }
 
     @Test
+    void anExternalAccountThatIsNotNegativeBecomesACustomer() {
+        wallet.withCustomers("5", "bob");
+        open("ann", "currency", "USD", "kind", "external");
+        wallet.transfer("t", "ann", "bob", "1");
+        assertTrue(wallet.act("ann", "make-customer").contains("below zero"));
+        wallet.transfer("u", "bob", "ann", "3");
+
+        String made = wallet.act("ann", "make-customer");
+
+        assertTrue(made.contains("\"kind\":\"customer\",\"state\":\"OPEN\""), made);
+        assertEquals(made, wallet.act("ann", "make-customer"));
+        assertTrue(wallet.transfer("v", "ann", "bob", "2.01").startsWith("insufficient-funds"));
+        assertTrue(wallet.transfer("w", "ann", "bob", "2.00").startsWith("DONE"));
+    }
+
+    @Test
+    void aSystemAccountAndAClosedOneKeepTheirKinds() {
+        open("fees", "currency", "USD", "kind", "system");
+        open("old", "currency", "USD", "kind", "external");
+        wallet.act("old", "close");
+        assertTrue(wallet.act("fees", "make-customer").startsWith("invalid-state-transition"));
+        assertTrue(wallet.act("old", "make-customer").startsWith("invalid-state-transition"));
+    }
+
+    @Test
     void versionThatMovedOnIsAMismatch() {
         wallet.withCustomers("0", "alice");
         String mismatch = "version-mismatch {\"version\":1}";
