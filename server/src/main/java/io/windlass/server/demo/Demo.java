@@ -90,10 +90,11 @@ public final class Demo extends Subcommand {
         if (book.kind() == Book.Kind.PAYMENTS) {
             book.skipped().forEach(terminal().err()::println);
             post(book.transfers(), node);
-        } else if (!options.externals.isEmpty()) {
+        } else if (book.kind() != Book.Kind.LEDGER && !options.externals.isEmpty()) {
             throw usage("--external needs the columns from,to,amount,currency,id");
-        } else if (!new BookImport(node, bar())
-                .run(book, bank, this::print, terminal().err())) {
+        } else if (!new BookImport(
+                        node, bank, options.externals, bar(), terminal().err())
+                .run(book, this::print)) {
             throw new IOException("the node refused a part of " + file + ", see above");
         }
     }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -124,7 +125,8 @@ final class Sample {
     }
 
     private ImportedTransfer payment(String from, String to, int cents, String id) {
-        return new ImportedTransfer(number, LocalDate.EPOCH, id, "", from, to, BigDecimal.valueOf(cents, 2), "USD", "");
+        return new ImportedTransfer(
+                number, LocalDate.EPOCH, id, "", from, to, BigDecimal.valueOf(cents, 2), "USD", "", Optional.empty());
     }
 
     private static String text(ImportedTransfer line) {

@@ -75,6 +75,7 @@ record BankEntry(
                 isBack ? from : to,
                 value.abs(),
                 currency,
-                bankId);
+                bankId,
+                Optional.empty());
     }
 }

@@ -134,9 +134,16 @@ final class BankFile {
                 + ", "
                 + (signs.namesSides() ? "debits" : "negative amounts")
                 + (options.flips() ? " come in" : " go out"));
+        UnreadColumns unread = new UnreadColumns(heading, rows.bookings(), options);
+        if (!heading.isOfPayments()) {
+            unread.refuseOtherCurrency();
+        }
         List<BankEntry> entries = choose();
         boolean isChecked = stated.encloseEntries()
                 || entries.stream().filter(entry -> entry.balance().isPresent()).count() > 1;
+        if (!heading.isOfPayments() && !isChecked && !heading.has(Column.NET) && !heading.has(Column.BALANCE)) {
+            unread.refuseFees();
+        }
         signs.refuseUnproven(amounts, isChecked || stated.showDirection(entries), rows.hasSigns());
         List<String> skipped = new ArrayList<>(rows.skipped());
         List<ImportedTransfer> transfers = new ArrayList<>();
@@ -146,8 +153,24 @@ final class BankFile {
                 skipped.add(Book.skip(entry.line(), "it moves nothing"));
             }
         }
-        Book.Kind kind = isChecked ? Book.Kind.CHECKED : Book.Kind.UNCHECKED;
-        return new Book(heading.isOfPayments() ? Book.Kind.PAYMENTS : kind, transfers, notes, skipped);
+        if (heading.namesAccounts()) {
+            return new Book(heading.isOfPayments() ? Book.Kind.PAYMENTS : Book.Kind.LEDGER, transfers, notes, skipped);
+        }
+        return new Book(
+                isChecked ? Book.Kind.CHECKED : Book.Kind.UNCHECKED, withBalances(entries, transfers), notes, skipped);
+    }
+
+    /** The rows of each currency are one statement. */
+    private List<ImportedTransfer> withBalances(List<BankEntry> entries, List<ImportedTransfer> transfers) {
+        var byCurrency = entries.stream().collect(Collectors.groupingBy(BankEntry::currency));
+        List<ImportedTransfer> all = new ArrayList<>();
+        transfers.stream()
+                .collect(Collectors.groupingBy(ImportedTransfer::currency))
+                .forEach((currency, own) -> all.addAll(RunningBalance.opening(byCurrency.get(currency))
+                        .or(() -> stated.opening().filter(any -> byCurrency.size() == 1))
+                        .map(opening -> ImportedTransfer.withBalances(own, options.account, opening))
+                        .orElse(own)));
+        return all;
     }
 
     private List<ImportedTransfer> transfers(BankEntry entry, Row row) throws UnclearFileException {

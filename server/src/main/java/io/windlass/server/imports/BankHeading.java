@@ -174,13 +174,15 @@ record BankHeading(Row row, Map<Column, Integer> places) {
         return new BankHeading(row, more);
     }
 
+    IntStream unread() {
+        return IntStream.range(0, row.cells().size()).filter(place -> !places.containsValue(place));
+    }
+
     /** The places without a role whose name has a name of {@code column} as one of its words. */
     IntStream mentioning(Column column) {
-        return IntStream.range(0, row.cells().size())
-                .filter(place -> !places.containsValue(place))
-                .filter(place -> WORD_END.splitAsStream(row.cell(place))
-                        .map(BankHeading::letters)
-                        .anyMatch(word -> column.names(true).anyMatch(word::equals)));
+        return unread().filter(place -> WORD_END.splitAsStream(row.cell(place))
+                .map(BankHeading::letters)
+                .anyMatch(word -> column.names(true).anyMatch(word::equals)));
     }
 
     /** One sentence for each column. */

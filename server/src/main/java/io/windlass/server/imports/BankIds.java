@@ -20,7 +20,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +39,8 @@ final class BankIds {
     /** A journal of ten lines must not read the whole history of a busy account. */
     private static final int EVENTS_MAX = 100_000;
 
+    private static final int OLDER_MAX = 10_000;
+
     private final NodeApi node;
     private final BankOptions options;
     private final PrintStream err;
@@ -45,6 +50,10 @@ final class BankIds {
 
     private final Set<ImportedTransfer> reversed = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> readAccounts = new HashSet<>();
+    private final Set<String> bookedIds = new HashSet<>();
+
+    /** The newest transfers that are too old to be in the file. They tell where the last statement has ended. */
+    private final Queue<ImportedTransfer> older = new PriorityQueue<>(Comparator.comparing(ImportedTransfer::date));
 
     BankIds(NodeApi node, BankOptions options, PrintStream err) {
         this.node = node;
@@ -52,26 +61,32 @@ final class BankIds {
         this.err = err;
     }
 
-    /** The rows that must not be booked again, by identity; {@code sorted} has the oldest first. */
-    Set<ImportedTransfer> present(List<ImportedTransfer> sorted, Book.Kind kind) throws IOException {
+    /** The rows that must not be booked again, by identity. The bank's balances decide first. */
+    Set<ImportedTransfer> present(Book book) throws IOException {
+        List<ImportedTransfer> sorted = ImportedTransfer.byDate(book.transfers());
+        boolean readsAll = sorted.stream()
+                .anyMatch(row -> !row.bankId().isEmpty() || row.balance().isPresent());
+        for (String account : accountsToRead(sorted)) {
+            read(account, sorted.get(0).date().minusDays(DAYS_MAX), readsAll);
+        }
+        Set<ImportedTransfer> present = Collections.newSetFromMap(new IdentityHashMap<>());
+        if (sorted.stream().anyMatch(row -> row.balance().isPresent())) {
+            compareBalances(book.transfers(), present);
+        }
         List<ImportedTransfer> rows =
                 sorted.stream().filter(row -> !row.bankId().isEmpty()).toList();
-        for (String account : accountsToRead(sorted)) {
-            read(account, sorted.get(0).date().minusDays(DAYS_MAX), !rows.isEmpty());
-        }
         // A reversed duplicate must not hide the transfer that stands.
         earlier.replaceAll((content, equal) -> equal.stream()
                 .sorted(Comparator.comparing(reversed::contains))
                 .collect(Collectors.toCollection(() -> new ArrayDeque<>(1))));
-        Set<ImportedTransfer> present = Collections.newSetFromMap(new IdentityHashMap<>());
         for (ImportedTransfer row : rows) {
             // Released versions did not keep a separate id.
-            if (take(row, BookImport.stored(row.separateId())) || take(row, "")) {
+            if (present.contains(row) || take(row, BookImport.stored(row.separateId())) || take(row, "")) {
                 present.add(row);
             }
         }
         List<ImportedTransfer> unknown = takeRowsWithoutIds(sorted, present);
-        if (options.sameId.equals(Optional.of(BankOptions.SameId.NEW))) {
+        if (options.booksDoubtful()) {
             return present;
         }
         var unmatched = earlier.values().stream()
@@ -83,7 +98,7 @@ final class BankIds {
             List<ImportedTransfer> namesakes = inFile.get(key(row));
             if (!present.contains(row)
                     && (isReworded(row, unmatched.getOrDefault(key(row), List.of()), namesakes.size() == 1)
-                            || (kind != Book.Kind.CHECKED && isRepeated(row, namesakes, present)))) {
+                            || (book.kind() != Book.Kind.CHECKED && isRepeated(row, namesakes, present)))) {
                 err.println(Book.skip(row.line(), "its id " + row.bankId() + " is there already"));
                 present.add(row);
             }
@@ -93,6 +108,32 @@ final class BankIds {
             present.addAll(edited(sorted, unknown, present));
         }
         return present;
+    }
+
+    /** Whether a transfer of an earlier import has this transaction id. */
+    boolean isBooked(String id) {
+        return bookedIds.contains(id);
+    }
+
+    /** Adds the rows that the balances prove known, and forgets the transfers that they rule out. */
+    private void compareBalances(List<ImportedTransfer> file, Set<ImportedTransfer> present) throws IOException {
+        BankHistory history = new BankHistory(options);
+        Predicate<ImportedTransfer> isProven = old -> old.balance().isPresent() && !reversed.contains(old);
+        var booked = Stream.concat(older.stream(), earlier.values().stream().flatMap(Deque::stream))
+                .collect(Collectors.partitioningBy(isProven));
+        booked.get(true).forEach(history::addBooked);
+        history.compare(file);
+        history.findGaps(booked.get(false));
+        if (options.stopsAtGap && !history.warnings.isEmpty()) {
+            throw new IOException(String.join("\n", history.warnings) + "; nothing is booked with --stop-at-gap");
+        }
+        history.warnings.forEach(err::println);
+        present.addAll(history.known.keySet());
+        if (file.stream().anyMatch(row -> row.balance().isEmpty())) {
+            history.doubtful.addAll(booked.get(true));
+        }
+        history.known.values().forEach(history.doubtful::remove);
+        earlier.values().forEach(equal -> equal.removeIf(isProven.and(old -> !history.doubtful.contains(old))));
     }
 
     /** The account of a bank's file, or all those of a journal. */
@@ -107,14 +148,15 @@ final class BankIds {
     /** Returns the rows that are left. If only some equal rows were booked, their transaction ids tell which. */
     private List<ImportedTransfer> takeRowsWithoutIds(List<ImportedTransfer> rows, Set<ImportedTransfer> present) {
         List<ImportedTransfer> left = new ArrayList<>();
+        List<ImportedTransfer> taken = new ArrayList<>();
         for (ImportedTransfer row : rows) {
-            if (row.bankId().isEmpty() && !take(row, "")) {
-                left.add(row);
+            if (row.bankId().isEmpty() && !present.contains(row)) {
+                (take(row, "") ? taken : left).add(row);
             }
         }
         Set<String> incomplete = left.stream().map(BankIds::content).collect(Collectors.toSet());
-        rows.stream()
-                .filter(row -> row.bankId().isEmpty() && !incomplete.contains(content(row)))
+        taken.stream()
+                .filter(row -> row.balance().isPresent() || !incomplete.contains(content(row)))
                 .forEach(present::add);
         return left;
     }
@@ -246,7 +288,7 @@ final class BankIds {
                 accounts.contains(BankEntry.FEES));
     }
 
-    private static String content(ImportedTransfer one) {
+    static String content(ImportedTransfer one) {
         return String.join(
                 "\0",
                 one.date().toString(),
@@ -266,12 +308,12 @@ final class BankIds {
         return account.replace(":" + one.currency(), "");
     }
 
-    private void read(String account, LocalDate first, boolean hasIds) throws IOException {
+    private void read(String account, LocalDate first, boolean readsAll) throws IOException {
         Optional<JsonObject> found = node.get(ApiForms.accountPath(account) + "?consistency=strong");
         if (found.isEmpty()) {
             return;
         }
-        if (!hasIds && found.get().getLong("version") > EVENTS_MAX) {
+        if (!readsAll && found.get().getLong("version") > EVENTS_MAX) {
             err.println(account + " has over " + EVENTS_MAX + " events, so only unchanged rows are recognised there");
             return;
         }
@@ -296,25 +338,45 @@ final class BankIds {
                 Optional<LocalDate> date = DateOrder.YMD.parse(metadata.getString("date", ""));
                 boolean isRead = readAccounts.contains(one.getString("from_account"))
                         || readAccounts.contains(one.getString("to_account"));
-                if (!isRead && date.isPresent() && !date.get().isBefore(first)) {
-                    String reference = metadata.getString("reference", "");
-                    ImportedTransfer old = new ImportedTransfer(
-                            0,
-                            date.get(),
-                            reference,
-                            one.getString("description"),
-                            one.getString("from_account"),
-                            one.getString("to_account"),
-                            amount,
-                            one.getString("currency"),
-                            metadata.getString("bank_id", reference));
-                    earlier.computeIfAbsent(content(old) + old.separateId(), any -> new ArrayDeque<>(1))
-                            .add(old);
-                    byId.put(one.getString("transaction_id"), old);
+                if (!isRead && date.isPresent()) {
+                    ImportedTransfer old = imported(one, date.get());
+                    if (old.date().isBefore(first)) {
+                        keepOlder(old);
+                    } else {
+                        earlier.computeIfAbsent(content(old) + old.separateId(), any -> new ArrayDeque<>(1))
+                                .add(old);
+                        byId.put(one.getString("transaction_id"), old);
+                    }
                 }
             }
             cursor = page.getString("next_cursor");
         }
         readAccounts.add(account);
+        bookedIds.addAll(byId.keySet());
+    }
+
+    private void keepOlder(ImportedTransfer old) {
+        older.add(old);
+        if (older.size() > OLDER_MAX) {
+            older.remove();
+        }
+    }
+
+    private static ImportedTransfer imported(JsonObject transfer, LocalDate date) {
+        JsonObject metadata = transfer.getJsonObject("metadata");
+        String reference = metadata.getString("reference", "");
+        return new ImportedTransfer(
+                0,
+                date,
+                reference,
+                transfer.getString("description"),
+                transfer.getString("from_account"),
+                transfer.getString("to_account"),
+                new BigDecimal(transfer.getString("amount")),
+                transfer.getString("currency"),
+                metadata.getString("bank_id", reference),
+                Optional.ofNullable(metadata.getString("bank_balance"))
+                        .filter(text -> text.matches("-?[0-9]+\\.[0-9]+"))
+                        .map(BigDecimal::new));
     }
 }

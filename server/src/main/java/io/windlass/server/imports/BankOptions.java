@@ -80,6 +80,9 @@ public final class BankOptions {
             description = "whether a row that resembles another one, or has its id, is the same payment")
     Optional<SameId> sameId = Optional.empty();
 
+    @Option(names = "--stop-at-gap", description = "book nothing if the bank's balances do not join earlier statements")
+    boolean stopsAtGap;
+
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
@@ -111,6 +114,10 @@ public final class BankOptions {
             throw new UnclearFileException(
                     row.line(), trouble + "; use --same-id known to skip such rows, or --same-id new to book them");
         }
+    }
+
+    boolean booksDoubtful() {
+        return sameId.equals(Optional.of(SameId.NEW));
     }
 
     boolean flips() {

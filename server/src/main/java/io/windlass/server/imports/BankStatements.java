@@ -17,7 +17,6 @@ final class BankStatements {
     private final List<String> notes = new ArrayList<>();
     private final Set<String> accounts = new TreeSet<>();
     private final List<String> skipped = new ArrayList<>();
-    private final StatementOverlap overlap = new StatementOverlap();
     private Book.Kind kind = Book.Kind.CHECKED;
 
     /** {@code format} is the name of the file's format. */
@@ -39,17 +38,17 @@ final class BankStatements {
         }
         if (opening.isPresent() && closing.isPresent()) {
             RunningBalance.check(opening.get(), entries, closing.get());
-            overlap.beginStatement(opening.get(), closing.get());
             notes.add(
                     "checked: from " + opening.get() + " to " + closing.get() + "; the opening balance is not booked");
         } else {
             kind = Book.Kind.UNCHECKED;
         }
+        List<ImportedTransfer> rows = new ArrayList<>();
         for (BankEntry entry : entries) {
             if (entry.amount().signum() == 0) {
                 skip(Book.skip(entry.line(), "it moves nothing"));
             }
-            addUnlessRepeated((options.flips()
+            rows.addAll((options.flips()
                             ? new BankEntry(
                                     entry.line(),
                                     entry.date(),
@@ -62,18 +61,11 @@ final class BankStatements {
                             : entry)
                     .transfers(options.account));
         }
-    }
-
-    private void addUnlessRepeated(List<ImportedTransfer> rows) throws UnclearFileException {
-        for (ImportedTransfer row : rows) {
-            if (lacksChoice() || overlap.add(row) || options.sameId.equals(Optional.of(BankOptions.SameId.NEW))) {
-                transfers.add(row);
-            } else {
-                String trouble = "an earlier statement of the file has this entry too";
-                options.requireSameId(row, trouble);
-                skip(Book.skip(row.line(), trouble));
-            }
-        }
+        transfers.addAll(
+                closing.map(end -> entries.stream().map(BankEntry::change).reduce(end, BigDecimal::subtract))
+                        .map(start -> ImportedTransfer.withBalances(
+                                rows, options.account, options.flips() ? start.negate() : start))
+                        .orElse(rows));
     }
 
     private boolean lacksChoice() {
@@ -88,6 +80,18 @@ final class BankStatements {
         if (lacksChoice()) {
             throw new UnclearFileException("the file has statements of " + accounts + "; choose one with --statement");
         }
+        BankHistory history = new BankHistory(options);
+        history.compare(transfers);
+        for (ImportedTransfer row : transfers) {
+            if (history.known.containsKey(row)) {
+                String trouble = "an earlier statement of the file has this entry too";
+                if (!history.warnings.isEmpty()) {
+                    options.requireSameId(row, trouble);
+                }
+                skip(Book.skip(row.line(), trouble));
+            }
+        }
+        transfers.removeIf(history.known::containsKey);
         return new Book(kind, transfers, notes, skipped);
     }
 

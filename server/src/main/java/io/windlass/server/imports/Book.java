@@ -21,6 +21,8 @@ public record Book(Kind kind, List<ImportedTransfer> transfers, List<String> not
         UNCHECKED,
         /** The rows add up to the file's balances. */
         CHECKED,
+        /** None; each row names both accounts, as when a ledger moves in. */
+        LEDGER,
         /** A payment file of the demo: each reference is a transaction id. */
         PAYMENTS
     }

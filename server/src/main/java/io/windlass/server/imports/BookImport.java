@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.function.BiConsumer;
 /**
  * Opens the accounts that bookings name, and sends the bookings as transfers in the order of their
  * dates. An id is a hash of the booking and of the number of equal ones before it, so files may
- * overlap, and two equal payments of one day both count. {@link BankIds} finds rows that the bank has reworded.
+ * overlap, and two equal payments of one day both count. {@link BankIds} finds the rows that are booked already.
  */
 public final class BookImport {
     private static final int BATCH = 1_000;
@@ -39,59 +38,39 @@ public final class BookImport {
     private final NodeApi node;
     private final ProgressBar bar;
 
-    /** The currency of each account that is known to exist. */
-    private final Map<String, String> currencies = new HashMap<>();
-
-    private final Set<String> customers = new HashSet<>();
+    private final PrintStream err;
+    private final BankIds ids;
+    private final BookAccounts accounts;
     private final Map<String, Integer> occurrences = new HashMap<>();
     private boolean hasValueDates;
     private long booked;
     private long known;
     private long refused;
 
-    public BookImport(NodeApi node, ProgressBar bar) {
+    /** {@code externals} are the new accounts of a ledger that may go below zero; without any, its rows decide. */
+    public BookImport(NodeApi node, BankOptions options, Set<String> externals, ProgressBar bar, PrintStream err) {
         this.bar = bar;
         this.node = node;
+        this.err = err;
+        this.ids = new BankIds(node, options, err);
+        this.accounts = new BookAccounts(node, externals);
     }
 
     /** Imports and prints the counts; true if no transfer was refused. */
-    public boolean run(Book book, BankOptions options, BiConsumer<JsonObject, String> out, PrintStream err)
-            throws IOException {
+    public boolean run(Book book, BiConsumer<JsonObject, String> out) throws IOException {
         checkAmounts(book.transfers());
         refuseOwnJournal(book.transfers());
-        List<ImportedTransfer> sorted = book.transfers().stream()
-                .sorted(Comparator.comparing(ImportedTransfer::date))
-                .toList();
-        Set<ImportedTransfer> present = new BankIds(node, options, err).present(sorted, book.kind());
+        List<ImportedTransfer> sorted = ImportedTransfer.byDate(book.transfers());
+        Set<ImportedTransfer> present = ids.present(book);
         book.skipped().forEach(err::println);
-        for (ImportedTransfer booking : sorted) {
-            if (!present.contains(booking)) {
-                account(booking.from(), booking.currency());
-                account(booking.to(), booking.currency());
-            }
-        }
         hasValueDates =
                 node.get("/v1/info").map(info -> info.getInteger("format", 0)).orElse(0) >= 3;
-        List<Sending> batch = new ArrayList<>();
-        Set<String> credited = new HashSet<>();
-        for (ImportedTransfer booking : sorted) {
-            int occurrence = occurrences.merge(booking.content() + booking.separateId(), 1, Integer::sum);
-            if (present.contains(booking)) {
-                known++;
-                continue;
-            }
-            // A batch does not promise that an item can spend what an earlier one brings.
-            String from = account(booking.from(), booking.currency());
-            if (batch.size() == BATCH || (credited.contains(from) && customers.contains(from))) {
-                send(batch, err);
-                bar.show("import", booked + known + refused, sorted.size());
-                batch.clear();
-                credited.clear();
-            }
-            credited.add(account(booking.to(), booking.currency()));
-            batch.add(new Sending(booking, occurrence, 0, 1));
+        try {
+            accounts.prepare(sorted, present, book.kind() == Book.Kind.LEDGER, err);
+            book(sorted, present);
+        } finally {
+            accounts.restoreLimits();
         }
-        send(batch, err);
         bar.show("import", sorted.size(), sorted.size());
         int skipped = book.skipped().size();
         out.accept(
@@ -104,6 +83,33 @@ public final class BookImport {
                         + refused
                         + " refused" + (skipped == 0 ? "" : ", " + skipped + " skipped"));
         return refused == 0;
+    }
+
+    private void book(List<ImportedTransfer> sorted, Set<ImportedTransfer> present) throws IOException {
+        List<Sending> batch = new ArrayList<>();
+        Set<String> credited = new HashSet<>();
+        for (ImportedTransfer booking : sorted) {
+            int occurrence = nextOccurrence(booking);
+            if (present.contains(booking)) {
+                known++;
+                continue;
+            }
+            // A batch does not promise that an item can spend what an earlier one brings.
+            String from = accounts.id(booking.from(), booking.currency());
+            if (batch.size() == BATCH || (credited.contains(from) && accounts.isCustomer(from))) {
+                send(batch);
+                bar.show("import", booked + known + refused, sorted.size());
+                batch.clear();
+                credited.clear();
+            }
+            credited.add(accounts.id(booking.to(), booking.currency()));
+            batch.add(new Sending(booking, occurrence, 0, 1));
+        }
+        send(batch);
+    }
+
+    private int nextOccurrence(ImportedTransfer booking) {
+        return occurrences.merge(booking.content() + booking.separateId(), 1, Integer::sum);
     }
 
     /**
@@ -172,39 +178,7 @@ public final class BookImport {
         return ApiForms.objects(page, member);
     }
 
-    /**
-     * Finds or opens an account. An account has one currency, so other currencies use a
-     * sub-account.
-     */
-    private String account(String name, String currency) throws IOException {
-        if (!currencies.containsKey(name)) {
-            Optional<JsonObject> found = node.get(ApiForms.accountPath(name));
-            JsonObject account = found.isPresent() ? found.get() : open(name, currency);
-            currencies.put(name, account.getString("currency"));
-            if (account.getString("kind").equals("customer")) {
-                customers.add(name);
-            }
-        }
-        return currencies.get(name).equals(currency) ? name : account(name + ":" + currency, currency);
-    }
-
-    /** A prefix that spreads refuses affinity. */
-    private JsonObject open(String name, String currency) throws IOException {
-        String path = ApiForms.accountPath(name);
-        JsonObject opening = JsonObject.of("currency", currency, "kind", "external");
-        if (name.contains(":")) {
-            opening.put("affinity", true);
-            JsonObject answer =
-                    node.exchange("PUT", path, NodeApi.JSON, opening.toBuffer()).json();
-            if (answer.containsKey("kind")) {
-                return answer;
-            }
-            opening.put("affinity", !"invalid-field".equals(answer.getString("code")));
-        }
-        return node.send("PUT", path, opening);
-    }
-
-    private void send(List<Sending> batch, PrintStream err) throws IOException {
+    private void send(List<Sending> batch) throws IOException {
         List<Sending> open = batch;
         while (!open.isEmpty()) {
             JsonArray transfers = new JsonArray();
@@ -218,14 +192,26 @@ public final class BookImport {
                     .getJsonArray("results");
             List<Sending> again = new ArrayList<>();
             for (int i = 0; i < open.size(); i++) {
-                settle(open.get(i), results.getJsonObject(i), err).ifPresent(again::add);
+                settle(open.get(i), outcome(transfers.getJsonObject(i), results.getJsonObject(i)))
+                        .ifPresent(again::add);
             }
             open = again;
         }
     }
 
+    /** An earlier import may have sent the row with another balance, or without one. Its outcome counts then. */
+    private JsonObject outcome(JsonObject transfer, JsonObject result) throws IOException {
+        if (!"idempotency-mismatch".equals(result.getString("code"))) {
+            return result;
+        }
+        return node.get("/v1/transfers/" + transfer.getString("transaction_id") + "?consistency=strong&from_account="
+                        + ApiForms.encoded(transfer.getString("from_account")))
+                .map(old -> result.put("status", old.getString("status")).put("replayed", true))
+                .orElse(result);
+    }
+
     /** Counts a result; returns what has to be sent again. */
-    private Optional<Sending> settle(Sending sent, JsonObject result, PrintStream err) throws IOException {
+    private Optional<Sending> settle(Sending sent, JsonObject result) throws IOException {
         String status = result.getString("status");
         boolean isOld = result.getBoolean("replayed", false) && sent.attempt == 1;
         if (status.equals("PENDING") || result.getInteger("http_status") >= 500) {
@@ -239,6 +225,10 @@ public final class BookImport {
             return Optional.of(new Sending(sent.booking, sent.occurrence, sent.refusals, sent.attempt + 1));
         }
         if (status.equals("SUCCEEDED")) {
+            if (sent.booking.balance().isPresent() && ids.isBooked(id(sent))) {
+                // The id is that of an equal row of another statement.
+                return Optional.of(new Sending(sent.booking, nextOccurrence(sent.booking), 0, 1));
+            }
             known += isOld ? 1 : 0;
             booked += isOld ? 0 : 1;
         } else if (isOld && sent.refusals < IDS_MAX) {
@@ -250,10 +240,14 @@ public final class BookImport {
         return Optional.empty();
     }
 
+    private static String id(Sending sending) {
+        String name = sending.booking.content() + sending.booking.separateId() + "\0" + sending.occurrence
+                + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
     private JsonObject transfer(Sending sending) throws IOException {
         ImportedTransfer booking = sending.booking;
-        String name = booking.content() + booking.separateId() + "\0" + sending.occurrence
-                + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
         JsonObject metadata = JsonObject.of("date", booking.date().toString());
         if (!booking.reference().isEmpty()) {
             metadata.put("reference", stored(booking.reference()));
@@ -261,13 +255,11 @@ public final class BookImport {
         if (!booking.separateId().isEmpty()) {
             metadata.put("bank_id", stored(booking.bankId()));
         }
+        booking.balance().ifPresent(balance -> metadata.put("bank_balance", balance.toPlainString()));
         JsonObject transfer = new JsonObject()
-                .put(
-                        "transaction_id",
-                        UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
-                                .toString())
-                .put("from_account", account(booking.from(), booking.currency()))
-                .put("to_account", account(booking.to(), booking.currency()))
+                .put("transaction_id", id(sending))
+                .put("from_account", accounts.id(booking.from(), booking.currency()))
+                .put("to_account", accounts.id(booking.to(), booking.currency()))
                 .put("amount", booking.amount().stripTrailingZeros().toPlainString())
                 .put("currency", booking.currency())
                 .put("metadata", metadata);

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,6 +50,13 @@ public final class Import extends Subcommand {
     @Option(names = "--dry-run", description = "show how a file is understood, and import nothing")
     private boolean isDry;
 
+    @Option(
+            names = "--external",
+            split = ",",
+            paramLabel = "ID",
+            description = "the new accounts of a table with from and to that may go below zero, or all")
+    private Set<String> externals = new HashSet<>();
+
     @Mixin
     private BankOptions bank;
 
@@ -62,7 +71,7 @@ public final class Import extends Subcommand {
         boolean isMove = sources.stream().anyMatch(PrometheusMove::isSource);
         for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
             String name = given.longestName();
-            boolean isForFile = has("bank", name) || has("businesses", name) || name.equals("--dry-run");
+            boolean isForFile = has("bank", name) || has("businesses", name) || name.matches("--dry-run|--external");
             if (isMove ? isForFile : has("prometheus", name)) {
                 throw usage(name + " is " + (isMove ? "not" : "only") + " for Prometheus");
             }
@@ -103,7 +112,7 @@ public final class Import extends Subcommand {
         Optional<NodeApi> node = isDry ? Optional.empty() : Optional.of(target.connect(terminal()));
         PrintStream err = terminal().err();
         boolean isWhole = book.isPresent()
-                ? new BookImport(node.orElseThrow(), bar()).run(book.get(), bank, this::print, err)
+                ? new BookImport(node.orElseThrow(), bank, externals, bar(), err).run(book.get(), this::print)
                 : new BusinessImport(node, this::print, err).run(file, bank.encoding, businesses);
         if (!isWhole) {
             throw new IOException(

@@ -3,6 +3,10 @@ package io.windlass.server.imports;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * One transfer that a file asks for.
@@ -11,6 +15,7 @@ import java.time.LocalDate;
  * @param reference the file's identifier for it, which need not be unique; may be empty
  * @param amount above zero
  * @param bankId the bank's own id of the entry; may be empty
+ * @param balance the bank's balance after it, if its statement tells that
  */
 public record ImportedTransfer(
         long line,
@@ -21,7 +26,8 @@ public record ImportedTransfer(
         String to,
         BigDecimal amount,
         String currency,
-        String bankId) {
+        String bankId,
+        Optional<BigDecimal> balance) {
     /** Some programs save accented letters decomposed; the row is still the same row. */
     public ImportedTransfer {
         bankId = bankId.matches("(?i)[-0]*|nonref|notprovided|n/?a") ? "" : bankId;
@@ -29,6 +35,46 @@ public record ImportedTransfer(
         description = Normalizer.normalize(description, Normalizer.Form.NFC);
         from = Normalizer.normalize(from, Normalizer.Form.NFC);
         to = Normalizer.normalize(to, Normalizer.Form.NFC);
+        balance = balance.map(ImportedTransfer::usual);
+    }
+
+    /** Gives equal amounts equal scales. */
+    static BigDecimal usual(BigDecimal amount) {
+        return amount.setScale(Math.max(2, amount.stripTrailingZeros().scale()));
+    }
+
+    /** The rows of a statement of {@code account} by date, each with the balance that follows from the opening one. */
+    static List<ImportedTransfer> withBalances(List<ImportedTransfer> rows, String account, BigDecimal opening) {
+        List<ImportedTransfer> all = new ArrayList<>();
+        BigDecimal balance = opening;
+        for (ImportedTransfer row : byDate(rows)) {
+            balance = balance.add(row.change(account));
+            all.add(new ImportedTransfer(
+                    row.line,
+                    row.date,
+                    row.reference,
+                    row.description,
+                    row.from,
+                    row.to,
+                    row.amount,
+                    row.currency,
+                    row.bankId,
+                    Optional.of(balance)));
+        }
+        return all;
+    }
+
+    static List<ImportedTransfer> byDate(List<ImportedTransfer> rows) {
+        return rows.stream()
+                .sorted(Comparator.comparing(ImportedTransfer::date))
+                .toList();
+    }
+
+    /** The change of {@code account}, which is one of its two sides. */
+    BigDecimal change(String account) {
+        return BankIds.name(to, this).equals(BankIds.name(Normalizer.normalize(account, Normalizer.Form.NFC), this))
+                ? amount
+                : amount.negate();
     }
 
     /** The transfer's content, which is the same in every file that contains it. */

@@ -196,7 +196,8 @@ final class JournalTransaction {
             String from = payers.element();
             String to = payees.element();
             BigDecimal amount = sums.get(from).negate().min(sums.get(to));
-            bookings.add(new ImportedTransfer(line, date, code, description, from, to, amount, currency, ""));
+            bookings.add(new ImportedTransfer(
+                    line, date, code, description, from, to, amount, currency, "", Optional.empty()));
             if (sums.merge(from, amount, BigDecimal::add).signum() == 0) {
                 payers.remove();
             }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class MovedRows {
     /** The distance up to which weaker signs count: a weekend with two holidays. */
-    private static final int NEAR_DAYS = 5;
+    static final int NEAR_DAYS = 5;
 
     private final SimilarTransfers similar;
     private final LocalDate first;

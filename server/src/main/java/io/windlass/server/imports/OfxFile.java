@@ -73,7 +73,7 @@ final class OfxFile {
             }
             case "/STMTTRN", "/BANKTRANLIST" -> end(line);
             case "/STMTRS", "/CCSTMTRS" -> {
-                statements.add(statement.getOrDefault("ACCTID", ""), Optional.empty(), entries, Optional.empty());
+                statements.add(statement.getOrDefault("ACCTID", ""), Optional.empty(), entries, closing());
                 entries.clear();
                 statement.clear();
             }
@@ -84,6 +84,25 @@ final class OfxFile {
                 throw new UnclearFileException(line, "the entry corrects an earlier one; reverse that one by hand");
             default -> open.orElse(statement).putIfAbsent(tag, value);
         }
+    }
+
+    /**
+     * The ledger balance, which precedes the available one. It closes the statement unless it is that of a later
+     * download, or the zero of a bank that tells none.
+     */
+    private Optional<BigDecimal> closing() {
+        String end = statement.getOrDefault("DTEND", "9");
+        return Optional.ofNullable(statement.get("BALAMT"))
+                .filter(amount -> statement.containsKey("LEDGERBAL")
+                        && amount.matches("[-+]?[0-9]+([.,][0-9]+)?")
+                        && WrittenAmount.isFilled(amount)
+                        && day(statement.getOrDefault("DTASOF", "")).compareTo(day(end)) <= 0
+                        && entries.stream().map(BankEntry::currency).distinct().count() == 1)
+                .map(amount -> new BigDecimal(amount.replace(',', '.')));
+    }
+
+    private static String day(String time) {
+        return time.replaceFirst("(?<=^.{8}).*", "");
     }
 
     private void end(long line) throws UnclearFileException {
@@ -101,7 +120,7 @@ final class OfxFile {
         String currency = fields.containsKey("CURRENCY") ? fields.get("CURSYM") : statement.get("CURDEF");
         entries.add(new BankEntry(
                 line,
-                DateOrder.YMD.read(line, fields.getOrDefault("DTPOSTED", "").replaceFirst("(?<=^.{8}).*", "")),
+                DateOrder.YMD.read(line, day(fields.getOrDefault("DTPOSTED", ""))),
                 fields.getOrDefault("FITID", ""),
                 fields.getOrDefault("FITID", ""),
                 fields.getOrDefault("MEMO", ""),

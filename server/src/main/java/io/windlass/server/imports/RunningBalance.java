@@ -63,6 +63,28 @@ final class RunningBalance {
         return Optional.empty();
     }
 
+    /** The balance before the entries of one currency, which fit their balances; empty if they state none. */
+    static Optional<BigDecimal> opening(List<BankEntry> entries) {
+        int sign = misfit(entries, 1).isEmpty() || fitsInAnyOrder(entries, 1) ? 1 : -1;
+        boolean isInOrder = misfit(entries, sign).isEmpty();
+        Map<BigDecimal, Integer> departures = new HashMap<>();
+        BigDecimal sum = BigDecimal.ZERO;
+        for (BankEntry entry : entries) {
+            sum = sum.add(entry.change());
+            if (entry.balance().isPresent()) {
+                BigDecimal after = entry.balance().get().multiply(BigDecimal.valueOf(sign));
+                if (isInOrder) {
+                    return Optional.of(after.subtract(sum));
+                }
+                departures.merge(after.subtract(entry.change()).stripTrailingZeros(), 1, Integer::sum);
+                departures.merge(after.stripTrailingZeros(), -1, Integer::sum);
+            }
+        }
+        return departures.keySet().stream()
+                .filter(balance -> departures.get(balance) > 0)
+                .findFirst();
+    }
+
     /**
      * Whether the balances fit if the rows of each day may be in any order, as some banks sort
      * them. Each row must then begin at the balance of another one, except the first of all.

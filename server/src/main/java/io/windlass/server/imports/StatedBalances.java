@@ -65,6 +65,11 @@ final class StatedBalances {
                 && only(BankWords::isClosing).isPresent();
     }
 
+    /** The opening balance, if a closing one confirms it. */
+    Optional<BigDecimal> opening() {
+        return only(BankWords::isOpening).filter(any -> encloseEntries());
+    }
+
     /** Refuses balances that may be payments, and entries that do not lead to the closing balance. */
     void check(List<BankEntry> entries) throws UnclearFileException {
         Map<BigDecimal, Set<BigDecimal>> byOpening = byOpening(entries);

@@ -7,6 +7,9 @@
  *           WiseHistory, CamtFile, OfxFile, Mt940File    /
  * </pre>
  *
+ * <p>{@code BookImport} asks {@code BankIds} which rows are known: first by their balances ({@code BankHistory}), then
+ * by their likeness. {@code BookAccounts} opens the accounts.
+ *
  * <p>The whole file is read and checked before the first transfer, because money cannot be taken
  * back. A file that can be read in two ways is refused with the line and the option to use.
  */

@@ -285,6 +285,38 @@ class BankFormatsTest {
                 BookFile.read(file, new BankOptions(), false).orElseThrow().skipped());
     }
 
+    @Test
+    void aCurrencyThatTheHeadingOrAnotherAmountContradictsNeedsAnOption() throws IOException {
+        String card =
+                "Date,Original Amount,Currency,Amount (EUR)\n" + "2026-11-02,-20,EUR,-20\n2026-11-13,-110,USD,-100\n";
+        String bare = card.replace(" (EUR)", "");
+
+        refused(card, "line 3: USD contradicts the heading, which has EUR");
+        refused(bare, "line 3: USD may be the currency of \"Original Amount\"");
+        refused(bare.replace("Original Amount", "Amount Currency"), "--column currency=3");
+        assertEquals("-120", change(card, "--column=currency="));
+        assertEquals("-120", change(bare, "--column=currency=3"));
+    }
+
+    @Test
+    void aCurrencyThatNothingContradictsIsRead() throws IOException {
+        assertEquals("-5", change("Date,Currency,Amount ($)\n2026-11-02,CAD,-5\n"));
+        assertEquals("-5", change("Date,Currency,Amount (net)\n2026-11-02,CAD,-5\n"));
+        assertEquals("-5", change("Date,Amount,Currency,Tax Amount\n2026-11-02,-5,EUR,1\n"));
+        assertEquals("-5", change("Date,Amount,Currency,FX amount,FX currency\n2026-11-02,-5,EUR,-6,USD\n"));
+    }
+
+    @Test
+    void feesThatNothingProvesNeedAnOption() throws IOException {
+        String file = "Date,Amount (EUR),Fees\n2026-11-02,100.00,3.00\n2026-11-03,-10.00,0.00\n";
+
+        refused(file, "line 2: the column \"Fees\" may have a fee; use --column fee=3");
+        refused(file.replace("Fees", "Processing Fee"), "--column fee=3");
+        assertEquals("87", change(file, "--column=fee=Fees"));
+        assertEquals("90", change(file, "--column=fee="));
+        assertEquals("90", change(file.replace("3.00", "0.00")));
+    }
+
     private void refused(String text, String cure) {
         String message =
                 assertThrows(UnclearFileException.class, () -> change(text)).getMessage();

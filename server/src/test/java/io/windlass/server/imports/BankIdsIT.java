@@ -184,10 +184,10 @@ class BankIdsIT {
     }
 
     @Test
-    void overlappingStatementsOfOneFileNeedAnOption() throws IOException {
+    void overlappingStatementsOfOneFileCountOnceUnlessAnOptionSaysOtherwise() throws IOException {
         String overlapping = statement(100, 1) + statement(100, 2) + statement(100, 2);
 
-        run("m", overlapping).refused(1, "--same-id known");
+        run("m", overlapping).done();
         run("m", overlapping, "--same-id=known").done();
         assertPosted("m", "-20.00");
         run("m", overlapping, "--same-id=new").done();

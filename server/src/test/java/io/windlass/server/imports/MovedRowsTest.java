@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,15 @@ class MovedRowsTest {
 
     private static ImportedTransfer row(int day, String payee) {
         return new ImportedTransfer(
-                day, LocalDate.of(2026, 3, day), "", "", "giro", "expenses:" + payee, BigDecimal.TEN, "EUR", "");
+                day,
+                LocalDate.of(2026, 3, day),
+                "",
+                "",
+                "giro",
+                "expenses:" + payee,
+                BigDecimal.TEN,
+                "EUR",
+                "",
+                Optional.empty());
     }
 }
