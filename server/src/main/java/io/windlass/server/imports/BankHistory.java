@@ -111,7 +111,9 @@ final class BankHistory {
 
         // The only row of a card's file does not show whether its balance counts the debt.
         Set<Step> own = pair(rows, earlier, old -> true, step -> BankIds.content(step.row) + step.after.abs());
-        if (sum(own.stream().filter(outside::contains).map(Step::row)).signum() != 0) {
+        boolean sharesDay = earlier.stream().anyMatch(old -> old.day == first.day || old.day == last.day);
+        if (sharesDay
+                && sum(own.stream().filter(outside::contains).map(Step::row)).signum() != 0) {
             warn(first, "the balances also allow that they are new");
         }
         own.addAll(pair(

@@ -74,6 +74,14 @@ class BankBalancesIT {
     }
 
     @Test
+    void aFileWhoseBalancesComeAgainIsRepeatedWithoutAWarning() throws IOException {
+        String file = csv(rows(2, 100, 10, -10, 10, 5));
+        run("m", file).done();
+
+        assertEquals("", run("m", file).done().errors());
+    }
+
+    @Test
     void aGapInsideAFileIsNamedOnce() throws IOException {
         String errors = run("c", mt940(rows(2, 0, 100)) + mt940(rows(4, 350, 30)))
                 .done()
