@@ -3,12 +3,13 @@ import { bodyOf, exchange, find, get, send, url } from '../../core/api.js';
 import { action } from '../../core/forms.js';
 import { may } from '../../core/session.js';
 import {
-  badge, card, columns, counted, facts, heading, html, id, link, money, nothing, notice, source, table, time, timeline,
+  badge, card, columns, counted, facts, heading, html, id, link, money, nothing, notice, source, time, timeline,
 } from '../../core/ui.js';
 import {
   RECEIVER, STATUS, accountField, amountColumn, isZero, outcome, page, status, statusFilter, to, unlessZero,
 } from './common.js';
 import { waive } from './debts.js';
+import { folioCard } from './folio.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -214,10 +215,10 @@ function story(stay) {
   ].filter(Boolean));
 }
 
-/** A refund at the provider leaves a paid stay a balance that is never collected. @param {Json} stay */
-function debt({ status: word, balance, currency, overdue }) {
+/** @param {Json} stay */
+function debt({ status: word, balance, currency }) {
   const isOwed = balance?.startsWith('-');
-  return isZero(balance) || !(isOwed || word === 'PENDING' || overdue === 'payment') ? nothing
+  return isZero(balance) || ['DRAFT', 'EXPIRED'].includes(word) ? nothing
     : notice(`The guest ${isOwed ? 'is owed' : 'owes'} ${money(balance.replace('-', ''), currency)}.`, 'warn');
 }
 
@@ -228,10 +229,6 @@ export async function reservationPage({ name }) {
   const hotel = await find(url`/v1/hotels/${stay.hotel_id}`);
   const isStuck = stay.refund_status ? isRefused(stay.refund_status) : stay.movements?.some(
     (/** @type {Json} */ one) => one.kind !== 'payment' && isRefused(one.status));
-  const lines = [...(stay.lines ?? stay.nights).map((/** @type {Json} */ { date, rate, rooms = stay.rooms }) => (
-    { name: `Night of ${date}${rooms > 1 ? `, each of ${rooms} rooms` : ''}`, amount: rate })),
-  ...isZero(stay.change_fees) ? [] : [{ name: 'Fees of changes', amount: stay.change_fees }],
-  ...stay.taxes ?? [], { name: 'Total', amount: stay.total }];
   return html`${heading(html`${guest.name} ${status(stay.status)}`, {
     parents: [{ text: 'Hotels', href: '/console/hotels' },
       { text: 'Reservations', href: '/console/hotels/reservations' }],
@@ -253,7 +250,6 @@ export async function reservationPage({ name }) {
     'Cancelled by': stay.cancelled_by, Reason: stay.reason,
     Charge: stay.charge_status && status(stay.charge_status),
   }), eraseGuest(stay)), card('Timeline', story(stay)))}
-  ${card('Price', table('Price', [{ label: 'Item', cell: (row) => row.name },
-    { label: 'Amount', number: true, cell: (row) => money(row.amount, currency) }], lines))}
+  ${await folioCard(stay)}
   ${source(path(stay), stay)}`;
 }

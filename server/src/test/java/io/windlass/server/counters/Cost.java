@@ -18,8 +18,8 @@ enum Cost {
     // The log of a node, without the headers of frames.
     LOCAL_TRANSFER_LOG_BYTES(96, 1),
     SAGA_LOG_BYTES(296, 3),
-    PAYMENT_LOG_BYTES(3_330, 3),
-    PAYMENT_EVENTS(7, 3),
+    PAYMENT_LOG_BYTES(2_500, 3),
+    PAYMENT_EVENTS(5, 3),
 
     // Three simulated nodes together: a frame of one transfer.
     FRAME_MESSAGES(7.53, 5),

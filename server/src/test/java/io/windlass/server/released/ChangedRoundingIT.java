@@ -45,7 +45,7 @@ class ChangedRoundingIT {
             sell(node.client());
         }
         VerbRun.of("replay", "--data", data.toString(), "--diff").done();
-        String build = roundingDown("state/Fees.java");
+        String build = roundingDown("provider/Fees.java");
 
         String report = diff(build);
 

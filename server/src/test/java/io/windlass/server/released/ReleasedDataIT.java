@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.client.Await;
 import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.BackupProcess;
-import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
@@ -69,12 +68,12 @@ class ReleasedDataIT {
 
     @Test
     void theFourthFormatReadsAsItDid() throws IOException {
-        compare("/released/format-4", at("2026-12-31T09:00:00Z"), ReleasedDataIT::lasting);
+        compare("/released/format-4", at("2026-12-31T09:00:00Z"), ReleasedDataIT::renumbered);
     }
 
     @Test
     void theFifthFormatReadsAsItDid() throws IOException {
-        compare("/released/format-5", at("2027-01-03T18:15:00Z"), ReleasedDataIT::lasting);
+        compare("/released/format-5", at("2027-01-03T18:15:00Z"), ReleasedDataIT::renumbered);
     }
 
     /** The node was restored from a backup, and killed with open Sagas. Its webhook lags, and a 410 has disabled it. */
@@ -107,13 +106,17 @@ class ReleasedDataIT {
                 TransferReceiver receiver = new TransferReceiver()) {
             Client http = client(server, answers.get("owner").asText());
             Await.untilAsserted(() -> http.get("/v1/audit/in-transit").has("/total", "0"));
-            compare(answers, http, ReleasedDataIT::lasting);
+            compare(answers, http, ReleasedDataIT::withoutDifference);
             checkKeys(answers, server, "/v1/accounts/a0");
             receiver.subscribe(http, "w");
             receiver.await(answers.get("undelivered"));
             answers.get("secrets").forEach(secret -> receiver.assertSignedWith(secret.asText()));
 
-            http.post("/v1/transfers", Bodies.transfer("erin", "payments:payable:s1", "10.00", "back"))
+            Await.untilAsserted(() -> http.get("/v1/psp/entries?status=OPEN").has("/entries/0/amount", "-10.00"));
+            http.get("/v1/accounts/payments:payable:s1").has("/posted", "0.00");
+            http.post(
+                            "/v1/psp/entries/assign",
+                            "{\"entry_id\":\"difference-sandbox-s1\",\"accept\":true,\"reason\":\"ours\"}")
                     .expect(200);
             endPayment(http, answers.at("/stays/card"), "/pay", "{\"card\":\"pays\"}");
             endPayment(http, answers.at("/stays/debit"), "/simulate", "{\"event\":\"debit_succeeds\"}");
@@ -146,7 +149,7 @@ class ReleasedDataIT {
                 .with("resp.port=" + port);
         try (RunningServer server = start(launch);
                 Redis redis = new Redis(port)) {
-            compare(answers, client(server, owner), ReleasedDataIT::lasting);
+            compare(answers, client(server, owner), ReleasedDataIT::renumbered);
             checkKeys(answers, server, "/v1/payments/p-0");
             assertEquals("+OK", redis.send("AUTH " + owner));
             for (JsonNode read : answers.get("redis")) {
@@ -210,8 +213,8 @@ class ReleasedDataIT {
         BackupProcess.replay("--data", data.toString()).done();
     }
 
-    /** Also drops what names the newest event, since the conversion of open stays logs further ones. */
-    private static JsonNode converted(String path, JsonNode answer) {
+    /** Also drops what names the newest event, since the conversions of sellers and stays log further ones. */
+    private static JsonNode renumbered(String path, JsonNode answer) {
         ObjectNode rest = (ObjectNode) lasting(path, answer);
         if (!rest.has("transaction_id") && !path.endsWith("/scores")) {
             rest.remove(List.of("position", "time"));
@@ -220,10 +223,24 @@ class ReleasedDataIT {
             rest.findParents("position").forEach(part -> ((ObjectNode) part).remove("position"));
         }
         if (path.contains("/statement")) {
-            rest.remove("next_cursor");
+
             rest.withObject("/closing").remove("at");
         }
         return path.startsWith("/v1/topics") ? rest : rest.remove(List.of("cut"));
+    }
+
+    private static JsonNode converted(String path, JsonNode answer) {
+        return ((ObjectNode) renumbered(path, answer)).without(path.contains("/statement") ? "next_cursor" : "");
+    }
+
+    /** The conversion turns the money that a transfer has taken from s1 into an open entry, before the Sagas end. */
+    private static JsonNode withoutDifference(String path, JsonNode answer) {
+        boolean isOfSeller = path.endsWith("payable:s1") || path.endsWith("/out-1");
+        return ((ObjectNode) renumbered(path, answer))
+                .remove(
+                        isOfSeller
+                                ? List.of("posted", "available", "last_result", "last_position")
+                                : List.of("last_position"));
     }
 
     /** Also drops what counts the partitions. */
@@ -240,7 +257,10 @@ class ReleasedDataIT {
         try (RunningServer server = start(at(time))) {
             Client http = server.client();
             Splits.split(http, "queue", 2 * Splits.count(http, "queue"));
-            compare(answers, http, Integer.parseInt(format) >= 4 ? ReleasedDataIT::lasting : ReleasedDataIT::converted);
+            compare(
+                    answers,
+                    http,
+                    Integer.parseInt(format) >= 4 ? ReleasedDataIT::renumbered : ReleasedDataIT::converted);
             String topic = "/v1/topics/orders";
             JsonNode before =
                     http.get(topic + "/partitions/0/messages").expect(200).json();

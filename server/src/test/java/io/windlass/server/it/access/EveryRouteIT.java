@@ -170,6 +170,7 @@ class EveryRouteIT {
                         "GET /v1/reservations/h1%3A1k9x",
                         "GET /v1/reservations/h1%3A1k9x/live",
                         "POST /v1/reservations/h1%3A1k9x/cancel",
+                        "GET /v1/reservations/h1%3A1k9x/folio",
                         "GET /v1/leaderboards/chess",
                         "GET /v1/leaderboards/chess/seasons",
                         "GET /v1/leaderboards/chess/settings",

@@ -19,6 +19,9 @@ final class KnownGaps {
             Map.entry("The provider opens and ends a dispute", "disputes change end"),
             Map.entry("An order is a part of its payment", "orders *"),
             Map.entry(
+                    "A credit is an immutable line of its folio",
+                    "reservations/{reservation_id}/credits list read change"),
+            Map.entry(
                     "It creates an item of another collection",
                     "reservations/draft *, payments/{payment_id}/refunds *," + " reconciliations/run *"),
             Map.entry("Resets make them", "leaderboards/{id}/seasons *"),

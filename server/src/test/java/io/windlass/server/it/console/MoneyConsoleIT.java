@@ -211,6 +211,14 @@ class MoneyConsoleIT {
         user.clicks("Change stay").sees("The guest gets back 120.00 SAMPLE.");
         user.clicks("Confirm change").sees("Refund of 120.00 SAMPLE");
         http.get(stay).has("/total", "120.00");
+
+        user.clicks("Give credit")
+                .fills("Amount", "20.00")
+                .fills("Reason", MARKUP)
+                .clicks("Give credit")
+                .sees("Refund of 20.00 SAMPLE")
+                .sees(MARKUP);
+        user.clicks("Void").clicks("Void").sees("The guest owes 20.00 SAMPLE.").findsNoFault("folio");
     }
 
     @Test

@@ -73,6 +73,7 @@ class SplitStaysIT {
             split(stays, 4 * founded);
             assertTrue(server.stderr().contains("partition 8002 replayed 0 frames"), "a child inherits its rows");
 
+            stays.forEach(this::reverseAndUndo);
             refusedRefundsAreOnTheListOfPayments(stays);
             stays.forEach(this::cancel);
             http.get("/v1/sellers/hotel:h1/balance").expect(200).has("/pending", "0.00");
@@ -152,6 +153,15 @@ class SplitStaysIT {
         for (Stays one : stays) {
             http.post("/v1/accounts/" + account(one.hotel) + "/unfreeze", "").expect(200);
         }
+    }
+
+    private void reverseAndUndo(Stays stays) {
+        String body = "{\"from_account\":\"%s\",\"transaction_id\":\"%s\",\"amount\":\"40.00\"}";
+        String stay = "/v1/reservations/" + stays.byAccount;
+        http.post("/v1/transfers/" + stays.byAccount + "-1/reverse", body.formatted(account(stays.hotel), "sorry"));
+        Await.until(() -> http.get(stay).at("/credits/0/amount").equals("40.00"));
+        http.post("/v1/transfers/sorry/reverse", body.formatted("hotel:" + stays.hotel, "undo"));
+        Await.until(() -> http.get(stay).at("/credits/0/amount").isEmpty());
     }
 
     private void cancel(Stays stays) {

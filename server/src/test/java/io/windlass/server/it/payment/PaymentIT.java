@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.server.LocalNode;
-import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
@@ -73,13 +72,13 @@ class PaymentIT {
             client.get("/v1/audit/trial-balance").has("/balanced", "true");
             client.get("/v1/accounts/payments:pending:s1/statement")
                     .has("/rows/2/description", "refund: order_id o-1, payment_id p-1, refund_id r-1");
-            aRunFindsAForeignTransfer(client);
+            aRunFindsAForcedReversal(client);
             aLargeFileIsReadInParts(client);
         }
     }
 
     @Test
-    void aFailedRefundIsCountedAndReachesAnAccountAlsoAfterTheWalletHasRefusedTransfers() throws Exception {
+    void aFailedRefundIsCountedAndReachesAnAccountAlsoWhileTheSellersAccountIsFrozen() throws Exception {
         try (LocalNode node = new LocalNode(directory, List.of("groups.money.partitions=3"))) {
             Client client = node.client();
             client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}")
@@ -90,8 +89,7 @@ class PaymentIT {
             client.post("/sandbox/payments/p-1/simulate", "{\"event\":\"refunds_fail\"}")
                     .expect(200);
             client.post("/v1/payments/p-1/refunds", refund("r-1", "4.00")).has("/status", "FAILED");
-            await(client, "/v1/payments/stuck", "/transfers/0/currency", "USD");
-            client.post("/v1/accounts/payments:pending:s1/unfreeze", "{}").expect(200);
+
             Await.until(() -> client.get("/metrics").body().contains("windlass_payments_stuck{kind=\"debts\"} 1"));
             for (String account : List.of("ann", "ben", "cy", "di")) {
                 client.post(
@@ -128,16 +126,17 @@ class PaymentIT {
                 .startsWith("row 12002"));
     }
 
-    private static void aRunFindsAForeignTransfer(Client client) {
+    private static void aRunFindsAForcedReversal(Client client) {
         await(client, "/v1/reconciliations", "/reconciliations/0/stage", "finished")
                 .has("/reconciliations/0/mismatches", "0");
-        client.post("/v1/transfers", Bodies.transfer("payments:pending:s1", "payments:differences:USD", "1.00", "t-1"))
-                .expect(200);
+        String sale = client.get("/v1/accounts/payments:pending:s1/statement").at("/rows/1/transaction_id");
+        client.post("/v1/transfers/" + sale + "/reverse", """
+        {"from_account":"payments:provider:USD","transaction_id":"t-1","amount":"1.00","force":true}""").expect(200);
         String run = client.post("/v1/reconciliations/run", "{}").expect(201).at("/reconciliation_id");
         await(client, "/v1/reconciliations", "/reconciliations/0/stage", "finished");
-        client.get("/v1/reconciliations/" + run + "/mismatches")
-                .has("/0/reference", "payments:pending:s1")
-                .has("/0/theirs", "-1.00 USD");
+        String mismatches =
+                client.get("/v1/reconciliations/" + run + "/mismatches").body();
+        assertTrue(mismatches.matches(".*payments:pending:s1.{1,40}-1.00 USD.*"), mismatches);
     }
 
     static String refund(String id, String amount) {

@@ -58,7 +58,7 @@ public final class HotelSimulation {
         Chance chance = new Chance(seed);
         // A frame must hold a bill with its results, as those of real nodes do.
         Drawn drawn = Drawn.of(chance.fork()).withFrames(4 << 10);
-        List<Feature<?>> features = List.of(new WalletFeature(), new HotelFeature());
+        List<Feature<?>> features = List.of(new WalletFeature(Map.of(), HotelFeature.PREFIXES), new HotelFeature());
         BookingNode booking = new BookingNode(chance, drawn, features);
         return booking.run(seed, new HotelSimulation(chance, drawn, features, booking)::live);
     }

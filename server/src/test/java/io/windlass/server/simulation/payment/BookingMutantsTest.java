@@ -79,9 +79,9 @@ class BookingMutantsTest {
                         ""),
                 bug(
                         "an account pays no commission",
-                        "hotel/state/Commission",
-                        "rate(one.number()) * 100L",
-                        "0",
+                        "hotel/state/StayFee",
+                        "one.kept(), rate(one.number())",
+                        "one.kept(), 0",
                         "the hotel's money"),
                 bug("older stays are not converted", "hotel/legacy/UnconvertedStays", "candidates.set(row);", "", ""),
                 bug(
@@ -140,8 +140,8 @@ class BookingMutantsTest {
                 bug(
                         "the difference of a shorter stay is kept",
                         "hotel/billing/BillEditor",
-                        "payments.grant(-unpaid);",
-                        "payments.grant(annulment.isPresent() ? -unpaid : 0);",
+                        "payments.grant(-bill().unpaid());",
+                        "payments.grant(credits.annulment().isPresent() ? -bill().unpaid() : 0);",
                         "money"),
                 bug(
                         "a change holds no rooms while it is paid",
@@ -208,8 +208,8 @@ class BookingMutantsTest {
                 bug(
                         "the seller gets the fee as well",
                         "payment/charges/SalePostings",
-                        "-left, left - fee, 0)",
-                        "-left, left, 0)",
+                        "order.sellerId(), left - fee);",
+                        "order.sellerId(), left);",
                         "payable"),
                 bug(
                         "a request is repeated after Stripe has forgotten its key",
@@ -250,9 +250,9 @@ class BookingMutantsTest {
                         ""),
                 bug(
                         "a lost dispute goes back to the seller",
-                        "payment/disputes/Disputes",
-                        "after.in(Status.LOST) - before.in(Status.LOST)",
-                        "0",
+                        "payment/state/Dispute",
+                        "new Claims(0, 0, gone, 0)",
+                        "Claims.NONE",
                         "entitled"),
                 bug(
                                 "a payout does not wait for the balance transactions",

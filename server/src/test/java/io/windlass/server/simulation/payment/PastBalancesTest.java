@@ -19,19 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PastBalancesTest {
     private static final SourceMutant ROUNDING_DOWN = new SourceMutant(
-            "verticles/payment/src/main/java/io/windlass/features/payment/state/Fees.java", "+ WHOLE / 2", "");
+            "verticles/payment/src/main/java/io/windlass/features/payment/provider/Fees.java", "+ WHOLE / 2", "");
 
     /** Delivers 30.00 at a fee of 0.765 in a format, and returns the log in base 16 and the payable balance. */
     public static final class DeliveredSale implements LongFunction<Optional<String>> {
         @Override
         public Optional<String> apply(long format) {
-            Shop shop = new Shop(PaymentSettings.Stripe.NONE);
-            shop.node.format = (int) format;
+            Shop shop = Shop.inFormat((int) format, PaymentSettings.Stripe.NONE);
             shop.seller("2.55");
             shop.sell("p-1", "o-1");
             shop.submit(new ShopCommand.DeliverOrder(new Order.Id(0, "o-1")));
             byte[] log = shop.node.paymentLog();
-            assertEquals(shop.committed().sellers.at(0).payable(), payableAfter(log));
+            assertEquals(shop.committed().sellers.at(0).older().payable(), payableAfter(log));
             return Optional.of(HexFormat.of().formatHex(log) + " " + payableAfter(log));
         }
     }
@@ -52,6 +51,6 @@ class PastBalancesTest {
     }
 
     private static long payableAfter(byte[] log) {
-        return Seller.ROWS.in(PaymentLog.replay(log).committed()).at(0).payable();
+        return Seller.ROWS.in(PaymentLog.replay(log).committed()).at(0).older().payable();
     }
 }

@@ -12,6 +12,7 @@ import io.windlass.server.simulation.harness.PageVisits;
 import io.windlass.server.simulation.harness.Scheduler;
 import io.windlass.server.simulation.harness.Stage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,7 +58,10 @@ public final class PaymentSimulation {
         PaymentSettings settings = new PaymentSettings(
                 () -> "http://node", "", Set.of(), PaymentSettings.Stripe.NONE, Optional.empty(), entropy, true, false);
         int kept = archives ? 0 : Integer.MAX_VALUE;
-        return List.of(new WalletFeature(), new HotelFeature(settings, kept), new PaymentFeature(settings, kept));
+        return List.of(
+                new WalletFeature(Map.of(), HotelFeature.PREFIXES),
+                new HotelFeature(settings, kept),
+                new PaymentFeature(settings, kept));
     }
 
     static Drawn drawn(Chance chance) {

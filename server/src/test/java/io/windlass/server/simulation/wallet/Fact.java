@@ -42,11 +42,10 @@ public interface Fact {
     int DIVIDED = 0x0F87;
     int CONFIRMED = 0x01FF;
 
-    /** Orders of another feature to the wallet: a transfer, an account. */
+    /** The first and the last event of another feature's orders to the wallet. */
     int ORDERED = 0x01F0;
 
-    int ACCOUNT = 0x01F1;
-    int REFUND_COUNTED = 0x01F2;
+    int ACCOUNT_CLAIMED = 0x01F4;
 
     /** The upper byte of the events of hotels. */
     int HOTEL = 0x06;
@@ -278,6 +277,11 @@ public interface Fact {
             source.text();
         }
         int flags = source.u8();
+        if ((flags & 3) == 3) {
+            flags = (flags & ~3) | source.u8();
+            skipOwner(source);
+        }
+
         String reverses = "";
         long original = 0;
         if ((flags & 3) != 0) {
@@ -291,6 +295,19 @@ public interface Fact {
             source.text();
         }
         return new Note(reverses, original, (flags & 4) != 0);
+    }
+
+    private static void skipOwner(Source source) {
+        source.text();
+        source.u8();
+        source.text();
+        source.varint();
+        source.u8();
+        if (source.u8() == 1) {
+            source.text();
+            source.u64();
+            source.zigzag();
+        }
     }
 
     private static Touched touched(Source source) {
@@ -372,8 +389,6 @@ public interface Fact {
                 || type == STRIPES_ORDERED
                 || type == FORMAT_RAISED
                 || type == SPLIT_MARKED
-                || type == ORDERED
-                || type == REFUND_COUNTED
-                || type == ACCOUNT;
+                || (type >= ORDERED && type <= ACCOUNT_CLAIMED);
     }
 }

@@ -40,6 +40,7 @@ public final class ResultCodes {
             Map.entry(1103, "id-in-future"),
             Map.entry(1104, "unknown-handle"),
             Map.entry(1105, "unsupported-operation"),
+            Map.entry(1106, "forbidden"),
             Map.entry(1110, "invalid-id"),
             Map.entry(1111, "unknown-leaderboard"),
             Map.entry(1112, "invalid-field"));

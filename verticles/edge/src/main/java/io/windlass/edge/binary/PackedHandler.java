@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
+import io.windlass.kernel.endpoint.PlannedCommands;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.packed.Packed;
@@ -108,6 +109,9 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
     private boolean serve(Caller caller, byte[] commands, BooleanSupplier hasLeft, OneAnswer<byte[]> answer) {
         boolean reads = may(caller, Endpoint.Scope.READ);
         Optional<Packed<S>> opened = kind.opener().open(new Packed.Caller(caller.tenant(), reads), commands);
+        if (opened.isPresent() && opened.get() instanceof PlannedCommands<?> planned) {
+            planned.sentBy(caller.principal());
+        }
         if (opened.isEmpty()) {
             return false;
         }

@@ -8,6 +8,7 @@ import io.windlass.features.hotel.api.StayEndpoints;
 import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.billing.BillEvent;
 import io.windlass.features.hotel.billing.DraftForUser;
+import io.windlass.features.hotel.billing.HearReversal;
 import io.windlass.features.hotel.billing.PaymentUpdate;
 import io.windlass.features.hotel.billing.PaymentUpdated;
 import io.windlass.features.hotel.legacy.OlderCommand;
@@ -18,13 +19,16 @@ import io.windlass.features.hotel.rules.EndDraft;
 import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteStayWebhook;
+import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelDivision;
 import io.windlass.features.hotel.state.HotelHolders;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -69,10 +73,19 @@ public final class HotelFeature
                 UserDataFeature<Hotels>,
                 DocumentedFeature<Hotels> {
 
+    /** The prefixes that the wallet keeps for hotels and for their payments. */
+    public static final ReservedPrefixes PREFIXES =
+            new ReservedPrefixes(List.of(Hotel.ACCOUNT, PaymentOrder.HOME), List.of(PaymentOrder.HOME));
+
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(
-            HotelCommand.class, OlderCommand.class, BillCommand.class, DraftForUser.class, PaymentUpdate.class);
+            HotelCommand.class,
+            OlderCommand.class,
+            BillCommand.class,
+            DraftForUser.class,
+            PaymentUpdate.class,
+            HearReversal.class);
 
     private static final List<MessageType<Command<Hotels>>> COMMANDS = Stream.concat(
                     OWN.stream(),
@@ -83,7 +96,11 @@ public final class HotelFeature
     private static final List<MessageType<Event<Hotels>>> EVENTS = EventWithResults.addedTo(
             Stream.concat(
                             MessageTypes.<Event<Hotels>>of(
-                                    HotelEvent.class, OlderEvent.class, BillEvent.class, PaymentUpdated.class)
+                                    HotelEvent.class,
+                                    OlderEvent.class,
+                                    BillEvent.class,
+                                    PaymentUpdated.class,
+                                    HearReversal.ReversalHeard.class)
                                     .stream(),
                             Stream.concat(
                                     Stream.of(Hotels.CHANNELS.<Hotels>event()),
@@ -138,7 +155,7 @@ public final class HotelFeature
     public AccessRules access() {
         return AccessRules.of(name(), "hotel_id", "reservation_id", "prefix")
                 .needing("wallet", "account_id")
-                .forUser(AccessRules.ANY_USER, 602, 607, 612, 613, 614, 621, 622, 623, 624, 625, 627);
+                .forUser(AccessRules.ANY_USER, 602, 607, 612, 613, 614, 621, 622, 623, 624, 625, 627, 654);
     }
 
     @Override

@@ -286,6 +286,8 @@ class BillsTest {
         inn.act("change", "change_id", "a", "check_out", day(8), "account_id", account);
         assertEquals(-30_000, inn.posted(account));
         inn.act("cancel");
+        assertEquals(-30_000, inn.posted(account), "cash waits for the desk");
+        inn.act("refund");
         assertEquals(0, inn.posted(account));
         has(inn.act("refund", "account_id", account), "'refund':'0.00'");
     }

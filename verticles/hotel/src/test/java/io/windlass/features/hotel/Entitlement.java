@@ -33,12 +33,24 @@ final class Entitlement {
     /** The refunds that wait. */
     long owed;
 
+    /** Whether refunds made elsewhere are credits, as they are from format 6 on. */
+    boolean keepsCredits;
+
+    /** The credits by their ids; a late one came after the cancellation. */
+    final Map<String, Gift> credits = new TreeMap<>();
+
+    /** The waived debt; up to format 5 with the refunds made elsewhere. */
     private long given;
+
+    private long forgiven;
+    private boolean isCancelled;
     private int arrival;
     private int departure;
     private boolean isGone;
     private TreeMap<Integer, List<Room>> nights = new TreeMap<>();
     private final Set<Integer> freed = new HashSet<>();
+
+    record Gift(long cents, boolean isLate) {}
 
     private record Room(String type, long price, int arrival, Map<Integer, Integer> policy) {}
 
@@ -69,7 +81,7 @@ final class Entitlement {
                     continue;
                 }
                 boolean isBookedAnew = isUpgraded && (stay.from != arrival || stay.to != departure) && isFree(old);
-                long cost = cost(old, stay.type, terms, isBookedAnew);
+                long cost = cost(old, stay.type, terms);
                 rise += cost >= old.price || terms != Terms.OF_GUEST ? cost - old.price : -back(old, old.price - cost);
                 has.add(
                         isBookedAnew
@@ -107,13 +119,13 @@ final class Entitlement {
         return first;
     }
 
-    private long cost(Room old, String type, Terms terms, boolean isBookedAnew) {
-        long kept = isBookedAnew ? Math.min(old.price, prices.get(type)) : old.price;
-        long usual = old.type.equals(type) ? kept : prices.get(type);
+    private long cost(Room old, String type, Terms terms) {
         if (terms == Terms.OWN_RATE) {
             return withTaxes(OWN_RATE);
         }
-        return terms == Terms.FREE_UPGRADE && !old.type.isEmpty() ? Math.min(usual, old.price) : usual;
+        return old.type.equals(type) || (terms == Terms.FREE_UPGRADE && !old.type.isEmpty())
+                ? old.price
+                : prices.get(type);
     }
 
     private boolean isFree(Room room) {
@@ -133,8 +145,16 @@ final class Entitlement {
         return rate + rate / 10 + CITY_TAX;
     }
 
-    void cancelByGuest() {
-        nights.tailMap(today).values().forEach(rooms -> rooms.forEach(room -> price -= back(room)));
+    void cancel(boolean isByHotel) {
+        long back = isByHotel
+                ? price
+                : nights.tailMap(today).values().stream()
+                        .flatMap(List::stream)
+                        .mapToLong(this::back)
+                        .sum();
+        price -= back;
+        forgiven += back;
+        isCancelled = true;
     }
 
     private long back(Room room) {
@@ -159,22 +179,57 @@ final class Entitlement {
     /** The hotel has refunded something of its own accord. */
     void give(long cents) {
         received -= cents;
-        given += cents;
+        if (keepsCredits) {
+            credit("elsewhere-" + credits.size() + "-" + received, cents);
+        } else {
+            given += cents;
+        }
+    }
+
+    void credit(String id, long cents) {
+        credits.merge(id, new Gift(cents, isCancelled), (one, more) -> new Gift(one.cents + more.cents, one.isLate));
+    }
+
+    void writeOff() {
+        given += debt();
+    }
+
+    /** Format 5 did not tell a refund from a write-off, so the stay may count its sum as either. */
+    void keepCredits(boolean isCredit) {
+        keepsCredits = true;
+        if (isCredit) {
+            credit("older", given);
+            given = 0;
+        }
+    }
+
+    /** The price after a rise and after the credits. Those before a cancellation count towards its refund. */
+    long net(long rise) {
+        long early = credits.values().stream()
+                .filter(one -> !one.isLate)
+                .mapToLong(Gift::cents)
+                .sum();
+        long late = credits.values().stream()
+                .filter(Gift::isLate)
+                .mapToLong(Gift::cents)
+                .sum();
+        return Math.max(0, price + rise - Math.max(0, early - forgiven) - late);
     }
 
     /** Money beyond the price is the guest's. */
     void settle() {
-        received = Math.min(received, price);
-        given = Math.min(given, price - received);
+        received = Math.min(received, net(0));
+        given = Math.min(given, net(0) - received);
     }
 
     void setAside() {
-        owed += Math.max(0, received - price);
+        owed += Math.max(0, received - net(0));
         settle();
     }
 
     long debt() {
-        return price - received - given;
+        long unpaid = net(0) - received;
+        return unpaid - Math.min(given, Math.max(0, unpaid));
     }
 
     List<Long> taken(String type) {

@@ -87,8 +87,7 @@ class GoodwillTest {
         giveBack("r-1", "20.00");
         inn.client.node.raiseFormat();
         inn.act("change", "change_id", "a", "check_out", Inn.day(7));
-        assertSpent(20_000);
-
+        assertSpent(18_000);
         has(reverse("r-1", "hotel:h1", "r-2", "15.00", true), "SUCCEEDED");
         inn.client.node.split();
         inn.act("cancel");
@@ -97,7 +96,8 @@ class GoodwillTest {
     }
 
     @Test
-    void aReversalThatARefundHasDeductedStaysWithTheGuest() {
+    void inFormat5AReversalThatARefundHasDeductedStaysWithTheGuest() {
+        inn.client.node.format = 5;
         book(50);
         giveBack("r-1", "100.00");
         has(reverse("r-1", "hotel:h1", "u-1", "10.00"), "SUCCEEDED");
@@ -108,6 +108,17 @@ class GoodwillTest {
         has(reverse("r-2", "hotel:h1", "u-3", "30.00"), "SUCCEEDED");
         has(reverse("r-1", "hotel:h1", "u-1", "10.00"), "SUCCEEDED");
         assertSpent(15_000);
+    }
+
+    @Test
+    void aReversalOfFormat5SwallowsNoCredit() {
+        inn.client.node.format = 5;
+        book(100);
+        giveBack("r-1", "40.00");
+        inn.client.node.raiseFormat();
+
+        inn.act("credits", "credit_id", "noise", "amount", "50.00", "reason", "noise");
+        assertSpent(21_000);
     }
 
     @Test

@@ -40,7 +40,7 @@ final class House {
             true,
             false);
     private static final HotelFeature HOTEL = new HotelFeature(PAYMENTS, 0);
-    private static final WalletFeature WALLET = new WalletFeature();
+    private static final WalletFeature WALLET = new WalletFeature(Map.of(), HotelFeature.PREFIXES);
     private static final Pattern MADE = Pattern.compile("\"reservation_id\":\"([^\"]+)\"");
 
     static final String ACTION = "POST /v1/reservations/{reservation_id}/";

@@ -125,12 +125,70 @@ final class Inn {
         ok("POST /sandbox/payments/{payment_id}/simulate", before(more, payment, "event", event));
     }
 
+    private List<String> refundIds(String payment) {
+        return ((List<?>) ok("GET /v1/refunds", "payment_id", payment).get("refunds"))
+                .stream()
+                        .map(one -> (String) ((Map<?, ?>) one).get("refund_id"))
+                        .toList();
+    }
+
+    /**
+     * Restores a backup, while the provider keeps its refunds. With {@code keepsIds}, it has our ids, as Stripe does.
+     */
+    void restore(byte[] backup, List<String> cards, boolean keepsIds) {
+        List<Long> atProvider = cards.stream().map(this::charged).toList();
+        List<List<String>> made = cards.stream().map(this::refundIds).toList();
+        client.node.restore(backup);
+
+        for (int i = 0; i < cards.size(); i++) {
+            String card = cards.get(i);
+            long lost = charged(card) - atProvider.get(i);
+            if (lost > 0 && keepsIds) {
+                List<String> kept = refundIds(card);
+                String refundId = made.get(i).stream()
+                        .filter(one -> !kept.contains(one))
+                        .findFirst()
+                        .orElseThrow();
+                ok(
+                        "POST /v1/payments/{payment_id}/refunds",
+                        card,
+                        "refund_id",
+                        refundId,
+                        "order_id",
+                        card,
+                        "amount",
+                        text(lost));
+            } else if (lost > 0) {
+                simulate(card, "dashboard_refund", "amount", text(lost));
+            }
+        }
+    }
+
     Answer act(String action, Object... fields) {
         return client.call("POST /v1/reservations/{reservation_id}/" + action, before(fields, id));
     }
 
     Answer show() {
         return client.call("GET /v1/reservations/{reservation_id}", id);
+    }
+
+    Map<String, Object> folio() {
+        return ok("GET /v1/reservations/{reservation_id}/folio", id);
+    }
+
+    /** The lines of the folio, less the money that its payments have left with the hotel. */
+    long folioSum() {
+        Map<String, Object> folio = folio();
+        long lines = ((List<?>) folio.get("lines"))
+                .stream()
+                        .mapToLong(line -> cents(((Map<?, ?>) line).get("amount")))
+                        .sum();
+        return lines
+                - ((List<?>) folio.get("payments"))
+                        .stream()
+                                .map(one -> (Map<?, ?>) one)
+                                .mapToLong(one -> cents(one.get("amount")) - cents(one.get("returned")))
+                                .sum();
     }
 
     long posted(String account) {
@@ -174,5 +232,10 @@ final class Inn {
 
     static Object[] before(Object[] rest, Object... first) {
         return Stream.concat(Stream.of(first), Stream.of(rest)).toArray();
+    }
+
+    long charged(String card) {
+        Map<String, Object> payment = ok("GET /v1/payments/{payment_id}", card);
+        return cents(payment.get("amount")) - cents(payment.get("refunded")) - cents(payment.get("charged_back"));
     }
 }

@@ -111,7 +111,8 @@ class OverrulingTest {
     }
 
     @Test
-    void theCommissionOfTheSaleFollowsTheMoneyOfAccountsAlsoAfterARefusal() {
+    void inFormat5TheCommissionFollowsTheMoneyOfAccountsAlsoAfterARefusal() {
+        node.format = 5;
         inn.commission(15);
         book(5, 7);
         assertEquals(17_000, inn.posted("hotel:h1"));
@@ -229,10 +230,10 @@ class OverrulingTest {
     }
 
     @Test
-    void aStayThatMovesInTimeCostsNoMoreThanANewBooking() {
+    void aStayThatMovesKeepsThePriceOfTheNightsThatItStillHas() {
         book(5, 8);
         inn.rate("double", 6_000);
-        has(inn.act("change", "change_id", "a", "check_in", day(6), "check_out", day(9)), "'total':'180.00'");
+        has(inn.act("change", "change_id", "a", "check_in", day(6), "check_out", day(9)), "'total':'260.00'");
     }
 
     @Test

@@ -56,15 +56,26 @@ final class StayClient {
     }
 
     private static List<Feature<?>> features(int kept) {
-        return List.of(new WalletFeature(), new PaymentFeature(SETTINGS, kept), new HotelFeature(SETTINGS, kept));
+        return List.of(
+                new WalletFeature(Map.of(), HotelFeature.PREFIXES),
+                new PaymentFeature(SETTINGS, kept),
+                new HotelFeature(SETTINGS, kept));
     }
 
     private static Map<String, Served> endpoints() {
         Map<String, Served> all = new HashMap<>();
         List<Feature<?>> features = features(0);
         features.forEach(feature -> feature.endpoints()
-                .forEach(one -> all.put(one.method() + " " + one.path(), new Served(features.indexOf(feature), one))));
+                .forEach(one ->
+                        all.put(one.method() + " " + one.path(), new Served(features.indexOf(feature), single(one)))));
         return all;
+    }
+
+    /** A batch has one item. */
+    private static <S> Endpoint<S> single(Endpoint<S> route) {
+        return route.verb() instanceof Verb.Batch<S> batch
+                ? batch.item().with(batch.item().fields(), batch.item().id(), batch.submit())
+                : route;
     }
 
     /** Sends the parameters of the path, then names and values. */
@@ -114,6 +125,13 @@ final class StayClient {
         Function<Verb.Inquiry<S>, Answer> ask =
                 one -> host.answer(host.read(rows -> one.question().ask(rows, node.moment(0))));
         Function<Verb.Intent<S>, Answer> submit = intent -> {
+            Answer guarded = intent.guard()
+                    .map(guard -> Plans.runAlone(guard, ask, claim -> host.submit(claim.command())))
+                    .orElse(Plan.OK);
+            if (!(guarded instanceof Answer.Accepted)) {
+                return guarded;
+            }
+
             Answer answer = host.submit(inFormatOfNode(intent.command()));
             node.carry();
             return answer;

@@ -16,6 +16,7 @@ import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.contract.Aged;
 import io.windlass.kernel.feature.contract.Coverage;
 import io.windlass.kernel.feature.contract.OptionalParts;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
@@ -43,7 +44,7 @@ final class StayPartition {
     long nowNanos = 1_800_000_000_000_000_000L;
 
     /** The format in use. In format 3, only the hotel's requests log the events of that release. */
-    int format = 5;
+    int format = FormatFeature.NEWEST;
 
     private Aged aged;
     private int partition = 1;
@@ -74,22 +75,26 @@ final class StayPartition {
             if (!(outcome instanceof Outcome.Logged<S> logged)) {
                 return ((Outcome.Answered<S>) outcome).answer();
             }
-            boolean isWritten = format == 5
+            boolean isWritten = format >= 5
                     || logged.events().stream()
                             .noneMatch(event -> feature.events().stream()
-                                    .anyMatch(type -> type.number() == event.type() && type.format() == 5));
+                                    .anyMatch(type -> type.number() == event.type() && type.format() >= 5));
             List<Event<S>> events = isWritten ? logged.events() : logged.fallback();
             return events.isEmpty() ? new Unavailable(Unavailable.Reason.STARTING, "it needs format 5") : apply(events);
         }
 
         /** Applies and commits events; returns the answer of the last. */
         Answer apply(List<Event<S>> events) {
+            Moment first = moment(1);
             for (Event<S> event : events) {
-                log.add(event);
+                log.add(event.foreign().orElse(event));
                 event.evolve(decided, moment(0));
-                Coverage.SUITE.applied(feature, event);
+                Coverage.SUITE.applied(
+                        event.foreign().isPresent() ? features.get(0) : feature, log.get(log.size() - 1));
             }
-            Answer answer = events.get(events.size() - 1).answer(decided, moment(0));
+
+            int answering = new Outcome.Logged<>(events).answering();
+            Answer answer = events.get(answering).answer(decided, first.after(answering));
             tables.seal();
             tables.commit();
             return answer;
@@ -183,7 +188,7 @@ final class StayPartition {
     }
 
     void raiseFormat() {
-        format = 5;
+        format = FormatFeature.NEWEST;
         pass(Duration.ZERO);
     }
 

@@ -21,13 +21,14 @@ import java.util.function.Function;
 /**
  * A random life of one stay: changes, the front desk and cancellations, among bank debits, refunds in the provider's
  * dashboard, failing refunds, disputes and restores. After each step, guest and hotel have the money and the nights of
- * {@link Entitlement}. Every request is sent twice. A quarter of the stays is paid in format 3, and another in
- * format 4; the format rises at any step.
+ * {@link Entitlement}. Every request is sent twice. Stays are paid in the formats 3 to 6; the format rises at any step.
+ * From format 6 on, {@link DeskDraws} join in.
  */
 public final class StayRun {
     static final int NIGHTS = 12;
 
     private static final int STEPS = 14;
+
     private static final List<String> TYPES = List.of("double", "suite");
 
     final Inn inn;
@@ -37,6 +38,7 @@ public final class StayRun {
     private final TreeMap<String, Long> debits = new TreeMap<>();
     private final Map<String, Long> cardFees = new HashMap<>();
     private final AccountPayments transfers;
+    private final DeskDraws desk;
     private final List<String> story = new ArrayList<>();
     private Entitlement.Wanted stay;
     private String status = "booked";
@@ -52,6 +54,7 @@ public final class StayRun {
         splits = new SplittableRandom(~seed);
         inn = new Inn(seed % 3 == 0 ? 0 : Integer.MAX_VALUE);
         transfers = new AccountPayments(inn);
+        desk = DeskDraws.of(inn, model, splits.split());
     }
 
     /** Runs a seed. */
@@ -70,9 +73,10 @@ public final class StayRun {
     }
 
     void play() {
-        int format = Math.min(5, random.nextInt(3, 7));
+        int format = Math.min(6, random.nextInt(3, 8));
         inn.client.node.format = format;
-        model.isUpgraded = format == 5;
+        model.isUpgraded = format >= 5;
+        model.keepsCredits = format == 6;
         inn.taxes();
         changeTerms();
 
@@ -88,6 +92,8 @@ public final class StayRun {
         for (int i = 0; i < STEPS; i++) {
             step();
             check();
+            story.add(desk.draw("gift-" + i, !debits.isEmpty()));
+            check();
             maySplit();
             mayUpgrade();
         }
@@ -97,13 +103,16 @@ public final class StayRun {
         }
         inn.client.node.pass(Duration.ofDays(2L * NIGHTS));
         check();
-        long commission = format == 5 ? transfers.commission() : 0;
+        long commission = format >= 5 ? transfers.commission() : 0;
         long fees = cards.stream()
-                .mapToLong(card -> percent(Math.max(0, charged(card)), cardFees.get(card)))
+                .mapToLong(card -> percent(Math.max(0, inn.charged(card)), cardFees.get(card)))
                 .sum();
         long payable =
                 cents(inn.ok("GET /v1/sellers/{seller_id}/balance", "hotel:h1").get("payable"));
-        assertEquals(model.received - commission - fees, payable + inn.posted("hotel:h1"), "the hotel's money");
+        assertEquals(
+                model.received - commission - fees + desk.wallet().moved(DeskDraws.PAYABLE),
+                payable + inn.posted("hotel:h1"),
+                "the hotel's money");
         if (commission > 0) {
             assertEquals(commission, inn.posted("hotel:commission:USD"), "the platform's money");
         }
@@ -133,23 +142,28 @@ public final class StayRun {
     }
 
     private void mayUpgrade() {
-        if (!model.isUpgraded && random.nextInt(6) == 0) {
+        if (!model.keepsCredits && random.nextInt(6) == 0) {
             upgrade();
         }
     }
 
     private void upgrade() {
-        story.add("format 5");
-        model.upgrade();
+        story.add("format 6");
+        if (!model.isUpgraded) {
+            model.upgrade();
+        }
         inn.client.node.raiseFormat();
         // The search of the archive begins in one turn, and converts in the next.
         inn.client.node.pass(Duration.ZERO);
         inn.client.node.pass(Duration.ZERO);
+        if (!model.keepsCredits) {
+            model.keepCredits(inn.folio().toString().contains("refunded elsewhere"));
+        }
     }
 
     private void step() {
         String card = cards.isEmpty() ? "" : cards.get(random.nextInt(cards.size()));
-        long left = card.isEmpty() ? 0 : charged(card);
+        long left = card.isEmpty() ? 0 : inn.charged(card);
         long part = random.nextBoolean() ? left : left / 3;
         int dice = random.nextInt(12);
         story.add("day " + model.today + " dice " + dice);
@@ -200,10 +214,7 @@ public final class StayRun {
             changeWhileRefundsWait();
         }
         inn.client.node.pass(Duration.ofSeconds(10));
-        assertEquals(
-                model.price - model.received - model.owed,
-                cents(members(inn.show()).get("balance")),
-                "the debt to the guest");
+        assertEquals(model.debt() - model.owed, cents(members(inn.show()).get("balance")), "the debt to the guest");
         model.owed = 0;
         cards.forEach(card -> inn.simulate(card, "refunds_succeed"));
         inn.ok("POST /v1/accounts/{account_id}/unfreeze", "ann");
@@ -246,11 +257,7 @@ public final class StayRun {
         Object quoted = members(inn.act("cancel", "by", by, "dry_run", "true")).get("refund");
         Object refund = send("cancel", "by", by).get("refund");
         assertTrue(losesRequest || quoted.equals(refund), () -> "the dry run said " + quoted + ", not " + refund);
-        if (isByHotel) {
-            model.price = 0;
-        } else {
-            model.cancelByGuest();
-        }
+        model.cancel(isByHotel);
         model.occupy(false);
         status = "cancelled";
     }
@@ -294,12 +301,17 @@ public final class StayRun {
             return;
         }
         long rise = model.change(next, terms, false);
+        long due = model.net(rise) - model.net(0);
         if (model.isUpgraded) {
-            assertEquals(rise, cents(members(inn.act("change/simulate", fields)).get("difference")), "the policy");
+            assertEquals(
+                    Math.min(rise, due),
+                    cents(members(inn.act("change/simulate", fields)).get("difference")),
+                    "the policy");
         }
-        if (rise <= 0) {
+
+        if (due <= 0) {
             send("change", fields);
-        } else if (!collect(rise, random.nextInt(4), payer -> inn.act("change", Inn.before(payer, fields)))) {
+        } else if (!collect(due, random.nextInt(4), payer -> inn.act("change", Inn.before(payer, fields)))) {
             return;
         }
         model.change(next, terms, true);
@@ -355,32 +367,21 @@ public final class StayRun {
         byte[] backup = losesRequest ? inn.client.node.backUp() : new byte[0];
         members(inn.act(action, fields));
         if (losesRequest) {
-            List<Long> atProvider = cards.stream().map(this::charged).toList();
             restores++;
-            inn.client.node.restore(backup);
-            for (int i = 0; i < cards.size(); i++) {
-                long lost = charged(cards.get(i)) - atProvider.get(i);
-                if (lost > 0) {
-                    inn.simulate(cards.get(i), "dashboard_refund", "amount", Inn.text(lost));
-                }
-            }
+            inn.restore(backup, cards, model.keepsCredits);
         }
         return members(inn.act(action, fields));
-    }
-
-    private long charged(String card) {
-        Map<String, Object> payment = inn.ok("GET /v1/payments/{payment_id}", card);
-        return cents(payment.get("amount")) - cents(payment.get("refunded")) - cents(payment.get("charged_back"));
     }
 
     private void check() {
         model.settle();
         long spent = Inn.MONEY
                 - inn.posted("ann")
-                + cards.stream().mapToLong(this::charged).sum();
+                + cards.stream().mapToLong(inn::charged).sum();
         assertEquals(model.received, spent, "the guest's money");
         Map<String, Object> shown = members(inn.show());
-        assertEquals(model.price - model.received, cents(shown.get("balance")), "the balance");
+        assertEquals(model.debt(), cents(shown.get("balance")), "the balance");
+        assertEquals(model.debt(), inn.folioSum(), "the folio");
         if (status.equals("booked")) {
             assertEquals(model.debt() > 0 ? "PENDING" : "PAID", shown.get("status"));
         }

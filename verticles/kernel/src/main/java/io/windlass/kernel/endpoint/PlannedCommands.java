@@ -16,4 +16,14 @@ public interface PlannedCommands<S> {
 
     /** Adapts the commands to the tables that the edge knows, ahead of {@link #before}. */
     default void adapt(SharedTable.Source edge) {}
+
+    /**
+     * Runs the guards of the commands, ahead of all else and in any group. It answers the commands that they refuse.
+     */
+    default Optional<Plan<S>> guard() {
+        return Optional.empty();
+    }
+
+    /** Names the sender to the guards, on the node that has taken the commands. */
+    default void sentBy(Principal sender) {}
 }

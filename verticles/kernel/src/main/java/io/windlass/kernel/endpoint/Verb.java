@@ -133,13 +133,24 @@ public sealed interface Verb<S> {
      *     partition of the first id; empty if that is not supported
      * @param spread the plan that takes the place of {@code command} in a group with several
      *     partitions, made from the number of the group's lowest partition
+     * @param guard steps that have to succeed first, in any group; their refusal answers the request
      */
     record Intent<S>(
             Route route,
             Command<S> command,
             Optional<Function<Places, Command<S>>> across,
-            Optional<IntFunction<Plan<S>>> spread)
+            Optional<IntFunction<Plan<S>>> spread,
+            Optional<Plan<S>> guard)
             implements Routed<S> {
+        /** An intent without a guard. */
+        public Intent(
+                Route route,
+                Command<S> command,
+                Optional<Function<Places, Command<S>>> across,
+                Optional<IntFunction<Plan<S>>> spread) {
+            this(route, command, across, spread, Optional.empty());
+        }
+
         /** A command that concerns the partitions of its ids only. */
         public Intent(Route route, Command<S> command, Optional<Function<Places, Command<S>>> across) {
             this(route, command, across, Optional.empty());
@@ -170,7 +181,12 @@ public sealed interface Verb<S> {
             }
             Places places = id ->
                     first + Route.of(route.tenant(), id).partition(partitions).orElseThrow();
-            return new Intent<>(route.deciding(), across.get().apply(places), Optional.empty(), spread);
+            return new Intent<>(route.deciding(), across.get().apply(places), Optional.empty(), spread, guard);
+        }
+
+        /** A copy with another guard. */
+        public Intent<S> guardedBy(Optional<Plan<S>> other) {
+            return new Intent<>(route, command, across, spread, other);
         }
     }
 

@@ -12,8 +12,8 @@ public interface ComputingFeature<S extends ArchiveState & ComputingState> exten
     /** Decides a command of any feature for a log that is written in {@code format}. */
     @SuppressWarnings({"unchecked", "rawtypes"})
     static <S> Outcome<S> decide(Feature<S> feature, int format, Command<S> command, S decided, Moment moment) {
-        return format < EventWithResults.FORMAT && feature instanceof ComputingFeature computing
-                ? computing.decideAsReleased(command, (ArchiveState) decided, moment)
+        return feature instanceof ComputingFeature computing
+                ? computing.decideIn(format, command, (ArchiveState) decided, moment)
                 : feature.decide(command, decided, moment);
     }
 
@@ -22,8 +22,13 @@ public interface ComputingFeature<S extends ArchiveState & ComputingState> exten
         return decided.rulebook().withResults(decided, moment, () -> chooseEvents(command, decided, moment));
     }
 
-    private Outcome<S> decideAsReleased(Command<S> command, S decided, Moment moment) {
-        return decided.rulebook().asReleased(() -> chooseEvents(command, decided, moment));
+    private Outcome<S> decideIn(int format, Command<S> command, S decided, Moment moment) {
+        return decided.rulebook()
+                .inFormat(
+                        format,
+                        () -> format < EventWithResults.FORMAT
+                                ? chooseEvents(command, decided, moment)
+                                : decide(command, decided, moment));
     }
 
     /** The outcome under the rules in force, still without results. */

@@ -20,6 +20,11 @@ public sealed interface ChangedRow {
 
     void write(Sink sink);
 
+    /** The oldest format that can hold it. */
+    default int format() {
+        return 1;
+    }
+
     /** Brings the row into this state. */
     void store(TableSource target);
 
@@ -56,8 +61,13 @@ public sealed interface ChangedRow {
         }
 
         @Override
+        public int format() {
+            return table.formatOf(row);
+        }
+
+        @Override
         public void write(Sink sink) {
-            int format = table.formatOf(row);
+            int format = format();
             table.encode(row, format, sink.u8(format));
         }
 

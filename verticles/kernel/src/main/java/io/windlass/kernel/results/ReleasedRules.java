@@ -4,14 +4,17 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** The differences between today's rules of a feature and those of the releases that logged no results. */
 public final class ReleasedRules<S> {
-    private final Map<Class<?>, UnaryOperator<Object>> replacements = new HashMap<>();
+    private final Map<Class<?>, NavigableMap<Integer, UnaryOperator<Object>>> replacements = new HashMap<>();
     private final Map<Class<?>, Computation<Object, S>> computations = new HashMap<>();
     private final Map<Class<?>, Deciding<Object, S>> decisions = new HashMap<>();
 
@@ -27,7 +30,14 @@ public final class ReleasedRules<S> {
 
     /** Replaces the objects that pass {@link Rulebook#inForce}, usually by those of a subclass. */
     public <R> ReleasedRules<S> replacing(Class<R> type, UnaryOperator<R> released) {
-        replacements.put(type, today -> released.apply(type.cast(today)));
+        return replacing(EventWithResults.FORMAT - 1, type, released);
+    }
+
+    /** The same for the decisions up to {@code format}, unless an older format has a replacement of its own. */
+    public <R> ReleasedRules<S> replacing(int format, Class<R> type, UnaryOperator<R> released) {
+        replacements
+                .computeIfAbsent(type, any -> new TreeMap<>())
+                .put(format, today -> released.apply(type.cast(today)));
         return this;
     }
 
@@ -43,9 +53,10 @@ public final class ReleasedRules<S> {
         return this;
     }
 
-    <R> R replacement(Class<R> type, R today) {
-        return type.cast(
-                replacements.getOrDefault(type, UnaryOperator.identity()).apply(today));
+    <R> R replacement(Class<R> type, int format, R today) {
+        var rule =
+                replacements.getOrDefault(type, Collections.emptyNavigableMap()).ceilingEntry(format);
+        return rule == null ? today : type.cast(rule.getValue().apply(today));
     }
 
     Optional<Computation<Object, S>> computation(Event<S> event) {

@@ -1,5 +1,6 @@
 package io.windlass.kernel.results;
 
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.ChangedRow;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -12,11 +13,14 @@ import java.util.function.Supplier;
 
 /** Chooses between today's and the released rules of one state. Used on the partition's loop only. */
 public final class Rulebook {
+    private static final Unavailable UNHEARD =
+            new Unavailable(Unavailable.Reason.STARTING, "the leader has yet to hear that the format has risen");
+
     private final int system;
     private final Rehearsal tables;
     private final ReleasedRules<?> released;
     private boolean isDeciding;
-    private boolean isReleased;
+    private int format = Integer.MAX_VALUE;
 
     /** The state must take all its tables from {@code tables}; {@code system} is the upper byte of its messages. */
     public Rulebook(int system, Rehearsal tables, ReleasedRules<?> released) {
@@ -25,16 +29,21 @@ public final class Rulebook {
         this.released = released;
     }
 
-    /** Returns {@code today}, or its replacement while an event without results is decided or applied. */
+    /** Returns {@code today}, or its replacement while an event of an older format is decided or applied. */
     public <R> R inForce(Class<R> type, R today) {
-        return isReleased ? released.replacement(type, today) : today;
+        return released.replacement(type, format, today);
+    }
+
+    /** Whether the present decision may use {@code wanted}. Outside a decision, every format may be read. */
+    public boolean writes(int wanted) {
+        return format >= wanted;
     }
 
     /** Decides a command by the rule in force. */
     public <S> Outcome<S> decide(Command<S> command, S state, Moment moment) {
         return this.<S>released()
                 .decision(command)
-                .filter(any -> isReleased)
+                .filter(any -> !writes(EventWithResults.FORMAT))
                 .map(rule -> rule.decide(command, state, moment))
                 .orElseGet(() -> command.decide(state, moment));
     }
@@ -46,24 +55,34 @@ public final class Rulebook {
             Outcome<S> outcome = decision.get();
             return outcome instanceof Outcome.Logged<S> logged
                             && logged.events().stream().anyMatch(ComputedEvent.class::isInstance)
-                    ? new Outcome.Logged<>(rehearse(logged.events(), state, moment), logged.fallback(), logged.answer())
+                    ? ifReadable(new Outcome.Logged<>(
+                            rehearse(logged.events(), state, moment), logged.fallback(), logged.answer()))
                     : outcome;
         } finally {
             isDeciding = false;
         }
     }
 
-    /** Runs {@code work} under the released rules. */
-    public <T> T asReleased(Supplier<T> work) {
-        boolean before = isReleased;
-        isReleased = true;
+    /** Runs {@code work} under the rules of a format. */
+    public <T> T inFormat(int written, Supplier<T> work) {
+        int before = format;
+        format = written;
         try {
             return work.get();
         } finally {
-            isReleased = before;
+            format = before;
         }
     }
 
+    /** A new leader may meet rows of a format before it has heard of its raise. */
+    private <S> Outcome<S> ifReadable(Outcome.Logged<S> logged) {
+        boolean isTooNew = logged.events().stream()
+                .anyMatch(event -> event instanceof EventWithResults<?> results
+                        && results.rows().stream().anyMatch(row -> !writes(row.format())));
+        return isTooNew ? Outcome.answered(UNHEARD) : logged;
+    }
+
+    @SuppressWarnings("unchecked") // A state makes events for itself.
     private <S extends ComputingState> List<Event<S>> rehearse(List<Event<S>> events, S state, Moment first) {
         List<Event<S>> complete = new ArrayList<>();
         tables.run(() -> {
@@ -75,6 +94,7 @@ public final class Rulebook {
                                 ? new EventWithResults<>(system, computed, changes(written))
                                 : event);
             }
+            state.foreignEvents(first.after(complete.size())).forEach(event -> complete.add((Event<S>) event));
         });
         return List.copyOf(complete);
     }
@@ -90,7 +110,7 @@ public final class Rulebook {
             event.compute(state, moment);
             return;
         }
-        asReleased(() -> {
+        inFormat(EventWithResults.FORMAT - 1, () -> {
             this.<S>released()
                     .computation(event)
                     .ifPresentOrElse(rule -> rule.compute(event, state, moment), () -> event.compute(state, moment));

@@ -3,6 +3,7 @@ package io.windlass.kernel.rule;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -67,6 +68,11 @@ public interface Event<S> {
     /** The event that was decided, if this one adds its results: see {@code io.windlass.kernel.results}. */
     default Event<S> withoutResults() {
         return this;
+    }
+
+    /** The event of another feature that this one stands for: see {@code io.windlass.kernel.results}. */
+    default Optional<Event<?>> foreign() {
+        return Optional.empty();
     }
 
     /** A smaller form without what the rows tell, which the log gets in its place once every node reads that. */

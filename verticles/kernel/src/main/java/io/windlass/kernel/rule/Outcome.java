@@ -34,6 +34,15 @@ public sealed interface Outcome<S> {
             this(events, List.of());
         }
 
+        /** The index of the event that makes the answer: the last of its own feature. */
+        public int answering() {
+            int last = events.size() - 1;
+            while (events.get(last).foreign().isPresent()) {
+                last--;
+            }
+            return last;
+        }
+
         /** The same outcome, with {@code first} logged before it. */
         public Logged<S> behind(Event<S> first) {
             return new Logged<>(join(first, events), fallback.isEmpty() ? fallback : join(first, fallback));

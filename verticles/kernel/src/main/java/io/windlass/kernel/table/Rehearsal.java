@@ -1,6 +1,5 @@
 package io.windlass.kernel.table;
 
-import io.windlass.base.check.Invariant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ public final class Rehearsal implements TableSource {
     private final TableSource source;
     private final Map<String, Layer<?>> layers = new HashMap<>();
     private final List<byte[]> texts = new ArrayList<>();
+    private final List<Runnable> onDiscard = new ArrayList<>();
     private BiConsumer<RowType<?>, Key> onWrite = (table, key) -> {};
     private boolean isRunning;
     private long workLeft = Long.MAX_VALUE;
@@ -81,7 +81,18 @@ public final class Rehearsal implements TableSource {
             isRunning = false;
             layers.values().forEach(layer -> layer.changed.clear());
             texts.clear();
+            onDiscard.forEach(Runnable::run);
         }
+    }
+
+    /** Has {@code action} run whenever the writes are discarded, for state that lasts as long as they do. */
+    public void onDiscard(Runnable action) {
+        onDiscard.add(action);
+    }
+
+    @Override
+    public <R> Optional<Rows<R>> foreignRows(RowType<R> type) {
+        return source.foreignRows(type).map(present -> rows(type));
     }
 
     @Override
@@ -216,7 +227,19 @@ public final class Rehearsal implements TableSource {
 
         @Override
         public void change(long key, RowChange change) {
-            throw new Invariant("rehearsed rows cannot be changed in place");
+            if (!isRunning) {
+                below.change(key, change);
+                return;
+            }
+            long[] words = new long[type.words()];
+            type.write(find(Key.of(key)).orElseThrow(), words, 0);
+            change.apply(words, 0);
+            change(Key.of(key), Optional.of(words), 0);
+        }
+
+        @Override
+        public long nextNumber() {
+            return below.nextNumber() + (changed.isEmpty() ? 0 : added);
         }
 
         @Override

@@ -4,10 +4,12 @@ import io.windlass.features.payment.api.PaymentEndpoints;
 import io.windlass.features.payment.api.PaymentTotals;
 import io.windlass.features.payment.charges.ShopCommand;
 import io.windlass.features.payment.charges.ShopEvent;
+import io.windlass.features.payment.legacy.ConvertSellers;
 import io.windlass.features.payment.legacy.OlderOrderCommand;
 import io.windlass.features.payment.legacy.OlderOrderEvent;
 import io.windlass.features.payment.legacy.ReleasedPayments;
 import io.windlass.features.payment.legacy.Revision;
+import io.windlass.features.payment.legacy.SellerSums;
 import io.windlass.features.payment.modes.ModeCommand;
 import io.windlass.features.payment.modes.ModeEvent;
 import io.windlass.features.payment.orders.OrderCommand;
@@ -15,6 +17,7 @@ import io.windlass.features.payment.orders.OrderEvent;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.payouts.PayoutCommand;
 import io.windlass.features.payment.payouts.PayoutEvent;
+import io.windlass.features.payment.postings.NoteReversal;
 import io.windlass.features.payment.postings.PostingCommand;
 import io.windlass.features.payment.postings.PostingEvent;
 import io.windlass.features.payment.postings.SettleTransfer;
@@ -136,7 +139,9 @@ public final class PaymentFeature
                                     FaultCommand.class,
                                     Serials.TimeSerials.class,
                                     Revision.ReviseRules.class,
-                                    SettleTransfer.class)
+                                    SettleTransfer.class,
+                                    NoteReversal.class,
+                                    ConvertSellers.class)
                                     .stream(),
                             Stream.concat(
                                     Stream.of(Payments.CHANNELS.<Payments>command()),
@@ -163,7 +168,9 @@ public final class PaymentFeature
                                     FaultEvent.class,
                                     Serials.SerialsTimed.class,
                                     Revision.RulesRevised.class,
-                                    TransferSettled.class)
+                                    TransferSettled.class,
+                                    NoteReversal.ReversalNoted.class,
+                                    ConvertSellers.SellersConverted.class)
                                     .stream(),
                             Stream.concat(
                                     Stream.of(Payments.CHANNELS.<Payments>event()),
@@ -246,7 +253,7 @@ public final class PaymentFeature
 
     @Override
     public Payments state(TableSource source) {
-        return new Payments(source, settings, kept, ReleasedPayments.rules());
+        return new Payments(source, settings, kept, ReleasedPayments.rules(), SellerSums::new);
     }
 
     @Override
@@ -320,6 +327,7 @@ public final class PaymentFeature
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).failures());
         due.addAll(ModeCommand.due(committed, settings.psp()));
+        due.addAll(ConvertSellers.due(committed));
         due.addAll(committed.archive().due(deadlines));
         return due;
     }
@@ -366,12 +374,12 @@ public final class PaymentFeature
         return committed.ledger.postingOf(row).map(posting -> Holder.of(posting.tenant()));
     }
 
-    /** The transfer that ends a shortfall changes no row of payments, so only a deadline brings the next look. */
+    /** The end of a blockage changes no row of payments, so only a deadline brings the next look. */
     private static boolean awaitsWallet(Payments committed, Payout payout, Deadlines deadlines) {
-        boolean isShort = payout.shortfall(committed).isPresent();
-        if (isShort) {
+        boolean isBlocked = payout.blockage(committed).isPresent();
+        if (isBlocked) {
             deadlines.again();
         }
-        return isShort;
+        return isBlocked;
     }
 }

@@ -39,7 +39,10 @@ class ArchivedPaymentsTest {
     private final Shop keeping = shop(Integer.MAX_VALUE, false);
 
     private static Shop shop(int kept, boolean isUpgrading) {
-        Shop shop = new Shop(Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), kept), isUpgrading);
+        return withSales(new Shop(Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), kept), isUpgrading));
+    }
+
+    private static Shop withSales(Shop shop) {
         for (int i = 1; i <= SALES; i++) {
             shop.sell("p-" + i, "o-" + i);
         }

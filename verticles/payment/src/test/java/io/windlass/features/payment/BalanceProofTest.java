@@ -122,8 +122,8 @@ class BalanceProofTest {
         begin();
         stripe.enterAt(
                 MoneyPartition.START_NANOS, "refund", Map.of("id", "re_9", "payment_intent", "pi_9", "amount", 70L));
-        assertHas(reconcile(), "'mismatches':1,", "finished");
-        assertEquals(-70, shop.node.posted("unallocated:USD"));
+        assertHas(reconcile(), "'mismatches':0,", "finished");
+        assertEquals(-70, shop.node.posted("income:USD"));
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Owed, held and scheduled money. The run begins on a Friday at 08:00. */
 class DebtsTest {
-    private final Shop shop = new Shop(PaymentSettings.Stripe.NONE);
+    private Shop shop = new Shop(PaymentSettings.Stripe.NONE);
 
     @Seeds(40)
     void eachPartyEndsWithWhatItIsEntitledTo(long seed) {
@@ -216,7 +216,7 @@ class DebtsTest {
 
     @Test
     void deliveriesOfFormat4KeepTheirDelayAfterTheUpgrade() {
-        shop.node.format = 4;
+        shop = Shop.inFormat(4, PaymentSettings.Stripe.NONE);
         assertHas(schedule("weekly", "8", "0"), "invalid-field");
         schedule("weekly", "1", "2");
         assertHas(shop.seller("10.5"), "'interval':'weekly'");

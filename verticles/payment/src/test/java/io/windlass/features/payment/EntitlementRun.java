@@ -2,8 +2,11 @@ package io.windlass.features.payment;
 
 import static io.windlass.features.payment.Shop.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.kernel.format.FormatFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +19,25 @@ import java.util.function.ToLongFunction;
 /**
  * Random sales of two sellers through the API, beside a model of whose money it is. The model uses no rule and no row
  * of payments: a buyer is entitled to each refund that was promised, once, and a seller to the rest of its own orders,
- * less the fee that was agreed at the sale.
+ * less the fee that was agreed at the sale. Write-offs and the requests of {@link WalletDraws} add to that.
+ * A quarter of the runs begins in format 5.
  */
 final class EntitlementRun {
+    private static final List<String> ACCOUNTS = List.of(
+            "payable:s0",
+            "payable:s1",
+            "payable:s0",
+            "payable:s1",
+            "fees:USD",
+            "pending:s0",
+            "provider:USD",
+            "bank:USD",
+            "owed:USD",
+            "unallocated:USD");
+
     private final Shop shop;
+    private final WalletDraws draws;
+    private final long[] writtenOff = new long[2];
     private final SplittableRandom random;
     private final int[] percent = new int[2];
     private final List<Sale> sales = new ArrayList<>();
@@ -61,7 +79,10 @@ final class EntitlementRun {
 
     EntitlementRun(long seed, int kept) {
         random = new SplittableRandom(seed);
-        shop = new Shop(Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), kept));
+        shop = Shop.inFormat(
+                random.nextInt(4) == 0 ? 5 : FormatFeature.NEWEST,
+                Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), kept));
+        draws = new WalletDraws(shop::wallet, random.split());
     }
 
     void play() {
@@ -71,7 +92,14 @@ final class EntitlementRun {
         shop.call("POST /v1/sellers/{seller_id}/schedule", "seller_id", "s1", "interval", "delivery");
         sell("p-1");
         sell("p-2");
+        int upgrade = random.nextInt(15);
         for (step = 0; step < 25; step++) {
+            shop.node.format = step == upgrade ? FormatFeature.NEWEST : shop.node.format;
+
+            if (step > upgrade + 1) {
+                draws.draw(Ledger.PREFIX + ACCOUNTS.get(random.nextInt(ACCOUNTS.size())));
+                writeOff(random.nextInt(8));
+            }
             act(sales.get(random.nextInt(sales.size())));
             shop.pass(Duration.ofSeconds(3));
             shop.book();
@@ -79,6 +107,27 @@ final class EntitlementRun {
             check();
         }
         assertHas(shop.call("GET /v1/audit/payments"), "'mismatches':0");
+    }
+
+    private void writeOff(int seller) {
+        long debt = seller < 2 ? -shop.node.posted("payable:s" + seller) : 0;
+        if (debt > 0
+                && shop.call(
+                                "POST /v1/sellers/{seller_id}/end-debt",
+                                "seller_id",
+                                "s" + seller,
+                                "amount",
+                                text(debt),
+                                "reason",
+                                "gone")
+                        .startsWith("DONE")) {
+            writtenOff[seller] += debt;
+        }
+    }
+
+    private long payable(int seller) {
+        String balance = shop.call("GET /v1/sellers/{seller_id}/balance", "seller_id", "s" + seller);
+        return Long.parseLong(balance.replaceAll(".*?payable.:.(-?\\d+)\\.(\\d+).*", "$1$2"));
     }
 
     private void setFee(int seller) {
@@ -136,7 +185,7 @@ final class EntitlementRun {
         } else if (sale.disputed > 0) {
             decideDispute(sale);
         } else if (dice < 6) {
-            refund(sale, amount, dice);
+            refund(sale, amount, dice == 4 && isStopped("provider:USD") ? 3 : dice);
         } else if (dice == 6) {
             simulate(sale, "dashboard_refund", "amount", text(amount));
             sale.inDashboard += Math.max(0, amount - sale.owed());
@@ -156,6 +205,12 @@ final class EntitlementRun {
             simulate(sale, "refund_fails", "refund_id", id);
             sale.received -= sale.byCard.remove(id);
         }
+    }
+
+    /** A refund to the wallet is no fact of the provider, so a freeze stops it. */
+    private boolean isStopped(String account) {
+        return shop.wallet("GET /v1/accounts/{account_id}", "account_id", Ledger.PREFIX + account)
+                .matches(".*(FROZEN|CLOSED).*");
     }
 
     private void decideDispute(Sale sale) {
@@ -230,9 +285,9 @@ final class EntitlementRun {
                 List.of(
                         sum(Sale::owed),
                         inWallet,
-                        sum(Sale::fee),
-                        sum(one -> one.seller == 0 ? one.kept() - one.fee() : 0),
-                        sum(one -> one.seller == 1 ? one.kept() - one.fee() : 0),
+                        sum(Sale::fee) + draws.moved("payments:fees:USD"),
+                        earned(0),
+                        earned(1),
                         0L),
                 List.of(
                         node.posted("owed:USD"),
@@ -242,6 +297,21 @@ final class EntitlementRun {
                         node.posted("pending:s1") + node.posted("payable:s1") + node.posted("bank:USD"),
                         node.posted("unallocated:USD")),
                 "a party lacks what it is entitled to at step " + step);
+        for (int seller = 0; seller < 2; seller++) {
+            assertEquals(
+                    node.posted("payable:s" + seller) - draws.held("payments:payable:s" + seller),
+                    payable(seller),
+                    "the payable money");
+        }
+    }
+
+    /** Earlier sales may have repaid a part of the write-offs. */
+    private long earned(int seller) {
+        long borne = -shop.node.posted("written-off:s" + seller);
+        assertTrue(borne >= 0 && borne <= writtenOff[seller], "the operator bears what nobody has written off");
+        return sum(one -> one.seller == seller ? one.kept() - one.fee() : 0)
+                + draws.moved("payments:payable:s" + seller)
+                + borne;
     }
 
     private long sum(ToLongFunction<Sale> part) {

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LoggedResultsTest {
-    private final Shop shop = new Shop(PaymentSettings.Stripe.NONE);
+    private final Shop shop = Shop.inFormat(5, PaymentSettings.Stripe.NONE);
 
     @Test
     void theResultsOfTheLargestPaymentAreSmallAndReplayWhole() {

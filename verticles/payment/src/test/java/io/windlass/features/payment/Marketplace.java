@@ -2,6 +2,7 @@ package io.windlass.features.payment;
 
 import static io.windlass.features.payment.Shop.assertHas;
 
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.settlement.UtcDay;
@@ -42,7 +43,11 @@ final class Marketplace {
     }
 
     Marketplace(int format, int kept) {
-        MoneyPartition node = new MoneyPartition(Shop.newFeature(Shop.STRIPE, Optional.empty(), kept));
+        this(format, kept, Shop.STRIPE);
+    }
+
+    Marketplace(int format, int kept, PaymentSettings.Stripe account) {
+        MoneyPartition node = new MoneyPartition(Shop.newFeature(account, Optional.empty(), kept));
         node.format = format;
         shop = new Shop(node);
         stripe = new StripeModel(new SplittableRandom(0));

@@ -5,6 +5,7 @@ import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.orders.PostedBalances;
+import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Mail;
@@ -20,6 +21,7 @@ import io.windlass.kernel.feature.contract.Aged;
 import io.windlass.kernel.feature.contract.Coverage;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -45,7 +47,8 @@ import java.util.function.Supplier;
  * stay pending until {@link #commit}, and {@link #kill} loses them.
  */
 public final class MoneyPartition {
-    static final WalletFeature WALLET = new WalletFeature();
+    static final WalletFeature WALLET =
+            new WalletFeature(Map.of(), new ReservedPrefixes(List.of(Ledger.PREFIX), List.of(Ledger.PREFIX)));
 
     /** 2027-01-15T08:00:00Z. */
     static final long START_NANOS = 1_800_000_000_000_000_000L;
@@ -116,8 +119,27 @@ public final class MoneyPartition {
             }
             Outcome.Logged<S> logged = (Outcome.Logged<S>) outcome;
             List<Event<S>> events = isUpgrading && !logged.fallback().isEmpty() ? logged.fallback() : logged.events();
-            events.forEach(event -> apply(event, moment(log.size() + 1)));
-            return () -> events.get(events.size() - 1).answer(decided, moment(log.size()));
+            if (events.stream().anyMatch(this::isTooNew)) {
+                return () -> FormatFeature.TOO_NEW;
+            }
+
+            Moment first = moment(log.size() + 1);
+            for (Event<S> event : events) {
+                Hosted<?> owner = event.foreign().isPresent() ? wallet : this;
+                owner.apply(event.foreign().orElse(event), moment(log.size() + 1));
+            }
+
+            int answering = new Outcome.Logged<>(events).answering();
+            return () -> events.get(answering).answer(decided, first.after(answering));
+        }
+
+        private boolean isTooNew(Event<S> event) {
+            return (isUpgrading || format < FormatFeature.NEWEST)
+                    && event.foreign().isEmpty()
+                    && feature.events().stream()
+                            .filter(type ->
+                                    type.number() == event.withoutResults().type())
+                            .allMatch(type -> type.format() == FormatFeature.NEWEST);
         }
 
         @SuppressWarnings("unchecked")
@@ -128,6 +150,16 @@ public final class MoneyPartition {
                     other -> (feature instanceof PaymentFeature ? other.payments : other.wallet).apply(event, moment));
             ((Event<S>) event).evolve(decided, moment);
             Coverage.SUITE.applied(feature, event);
+        }
+
+        /** Reads the events that a question needs. */
+        @SuppressWarnings("unchecked")
+        Answer answer(Finding<S> finding) {
+            if (finding instanceof Finding.Logged<S> logged) {
+                Event<S> event = (Event<S>) log.get((int) logged.sequence() - 1);
+                return answer(read(() -> logged.reader().read(committed, event, moment(logged.sequence()))));
+            }
+            return ((Finding.Found<S>) finding).answer();
         }
 
         /** Runs a reader of committed rows, also of those in files. */

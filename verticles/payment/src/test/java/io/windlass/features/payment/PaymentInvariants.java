@@ -148,7 +148,10 @@ final class PaymentInvariants {
         boolean isClaimed = state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()
                 > state.payouts.find(id).orElseThrow().sequence();
         boolean isReleasedRule = node.isUpgrading || node.format < EventWithResults.FORMAT;
-        assertTrue((isReleasedRule && !isClaimed) || seller.payable() >= 0, "a seller gets money that is gone");
+        assertTrue(
+                (isReleasedRule && !isClaimed)
+                        || state.books.at(seller, Psp.STRIPE_TEST).payable() >= 0,
+                "a seller gets money that is gone");
     }
 
     /** The disputes that Stripe has of the payments that our books show as paid. */
@@ -219,7 +222,7 @@ final class PaymentInvariants {
     private void checkSeller(Seller seller) {
         String id = seller.id().sellerId();
         for (Psp psp : List.of(Psp.SANDBOX, state.books.main(0))) {
-            Seller there = state.books.at(seller, psp);
+            Seller.Sums there = state.books.at(seller, psp);
             assertEquals(posted(psp, "pending:" + id), there.pending(), "pending");
             assertEquals(posted(psp, "payable:" + id), there.payable(), "payable");
             assertEquals(

@@ -18,7 +18,6 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageAnswer;
 import io.windlass.kernel.protocol.PageRequest;
-import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -102,13 +101,16 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
                 visit);
     }
 
-    /** Calls an endpoint with names and values of fields, and commits. */
+    /** Calls an endpoint with names and values of fields, and commits. A batch has one item. */
     public Answer call(String name, Object... fields) {
         Map<String, Object> raw = new HashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
             raw.put((String) fields[i], fields[i + 1]);
         }
-        Endpoint<S> endpoint = hosted.endpoint(name);
+        Endpoint<S> route = hosted.endpoint(name);
+        Endpoint<S> endpoint = route.verb() instanceof Verb.Batch<S> batch
+                ? batch.item().with(batch.item().fields(), batch.item().id(), batch.submit())
+                : route;
         Answer answer = then(
                 ReadRequest.read(0, partition.wallet.shared(), endpoint.fields(), raw),
                 request -> serve(endpoint.verb(), request));
@@ -118,9 +120,7 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
 
     Answer serve(Verb<S> verb, Request request) {
         if (verb instanceof Verb.Submit<S> submit) {
-            return then(
-                    submit.reader().read(request),
-                    intent -> hosted.submit(intent.command()).get());
+            return then(submit.reader().read(request), this::submit);
         }
         if (verb instanceof Verb.Run<S> run) {
             return then(run.reader().read(request), this::ask);
@@ -131,17 +131,22 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
         return partition.survey(((Verb.Scan<S>) verb).survey().apply(request));
     }
 
+    private Answer submit(Verb.Intent<S> intent) {
+        Answer guarded = intent.guard().map(this::ask).orElse(Plan.OK);
+        return guarded instanceof Answer.Accepted
+                ? hosted.submit(intent.command()).get()
+                : guarded;
+    }
+
     private Answer ask(Verb.Asking<S> asking) {
         if (asking instanceof Plan<S> plan) {
-            return Plans.runAlone(
-                    plan, this::ask, intent -> hosted.submit(intent.command()).get());
+            return Plans.runAlone(plan, this::ask, this::submit);
         }
         return ask(((Verb.Inquiry<S>) asking).question());
     }
 
     private Answer ask(Question<S> question) {
-        return ((Finding.Found<S>) hosted.read(() -> question.ask(hosted.committed, partition.committedMoment())))
-                .answer();
+        return hosted.answer(hosted.read(() -> question.ask(hosted.committed, partition.committedMoment())));
     }
 
     private static <T> Answer then(Read<T> read, Function<T, Answer> next) {

@@ -106,7 +106,7 @@ public final class RestoreRun {
                 submit(new PayoutCommand.RequestPayout(
                         new Payout.Id(0, "out" + ++serial),
                         "s" + seller,
-                        Shop.DOLLAR.format(seller(seller).payable()),
+                        Shop.DOLLAR.format(sums(seller).payable()),
                         Psp.STRIPE_TEST,
                         false));
             case 15 -> useDashboard(seller);
@@ -247,7 +247,7 @@ public final class RestoreRun {
                     "a seller is paid twice");
             assertEquals(
                     earned - transfers.stream().mapToLong(this::sent).sum(),
-                    seller(seller).pending() + seller(seller).payable(),
+                    sums(seller).pending() + sums(seller).payable(),
                     "a seller has another sum than it is entitled to");
         }
         assertEquals(
@@ -272,5 +272,9 @@ public final class RestoreRun {
     private void submit(Command<Payments> command) {
         node.payments.submit(command);
         node.commit();
+    }
+
+    private Seller.Sums sums(int seller) {
+        return node.payments.committed.books.at(seller(seller), Psp.STRIPE_TEST);
     }
 }

@@ -70,6 +70,18 @@ public final class Shop {
         seller("10");
     }
 
+    /** A shop whose log has had {@code format} from its first event on. */
+    public static Shop inFormat(int format, Stripe stripe) {
+        return inFormat(format, newFeature(stripe, Optional.empty(), RecordArchive.KEPT));
+    }
+
+    static Shop inFormat(int format, PaymentFeature feature) {
+        Shop shop = new Shop(new MoneyPartition(feature));
+        shop.node.format = format;
+        shop.seller("10");
+        return shop;
+    }
+
     static PaymentFeature newFeature(Stripe stripe, Optional<LocalTime> nightly, int kept) {
         return new PaymentFeature(
                 new PaymentSettings(

@@ -106,7 +106,7 @@ class SplitPaymentsTest {
 
     @Test
     void aTransferThatTheWalletHasRefusedIsMadeAfterASplit() {
-        Shop shop = new Shop(Stripe.NONE);
+        Shop shop = Shop.inFormat(5, Stripe.NONE);
         shop.book();
         shop.wallet(
                 "POST /v1/accounts/{account_id}/freeze", "account_id", "payments:pending:s1", "direction", "credit");

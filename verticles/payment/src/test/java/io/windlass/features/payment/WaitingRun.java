@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.payment.api.ListStuck;
 import io.windlass.features.payment.payouts.PayoutCommand;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.format.FormatFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,11 +84,11 @@ public final class WaitingRun {
 
     private WaitingRun(long seed) {
         random = new SplittableRandom(seed);
-        market = new Marketplace(random.nextInt(3) == 0 ? 4 : 5, random.nextInt(4) == 0 ? 0 : Integer.MAX_VALUE);
+        market = new Marketplace(4 + random.nextInt(3), random.nextInt(4) == 0 ? 0 : Integer.MAX_VALUE);
         shop = market.shop;
     }
 
-    /** Runs a seed. A third of the seeds begin in format 4. */
+    /** Runs a seed. A third of the seeds begin in format 4, and a third in format 5. */
     public static PaymentRun.Summary of(long seed) {
         WaitingRun run = new WaitingRun(seed);
         Optional<String> failure = Optional.empty();
@@ -108,7 +109,7 @@ public final class WaitingRun {
         vendors.forEach(this::sell);
         int upgrade = random.nextInt(STEPS);
         for (step = 0; step < STEPS; step++) {
-            shop.node.format = step == upgrade ? 5 : shop.node.format;
+            shop.node.format = step == upgrade ? FormatFeature.NEWEST : shop.node.format;
             actOn(any(purchases).orElseThrow());
             actOn(any(vendors).orElseThrow());
             market.work(Duration.ofSeconds(random.nextInt(20) == 0 ? 50_000 : 2), random.nextInt(3));
@@ -325,7 +326,7 @@ public final class WaitingRun {
     }
 
     private boolean isUpgraded() {
-        return shop.node.format == 5;
+        return shop.node.format >= 5;
     }
 
     private List<String> openPayouts() {

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet;
 
+import io.windlass.features.wallet.accounts.FormerExternals;
 import io.windlass.features.wallet.history.SplitSample;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.Hold;
@@ -19,6 +20,7 @@ import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Volumes;
 import io.windlass.features.wallet.orders.Ordered;
+import io.windlass.features.wallet.orders.OwnedAccounts;
 import io.windlass.features.wallet.runs.Decision;
 import io.windlass.features.wallet.saga.OpenRuns;
 import io.windlass.features.wallet.saga.OpenTransfer;
@@ -57,6 +59,8 @@ final class WalletDivision {
             .cleared(Crossings.RUNS)
             .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN, VersionGaps.ROWS)
             .kept(Branch.ROWS, WalletDivision::hasReceiver)
+            .kept(OwnedAccounts.ROWS, (state, row, fork) -> keeps(fork, row.handle()))
+            .kept(FormerExternals.ROWS, (state, row, fork) -> keeps(fork, row.handle()))
             .by((state, fork) -> Holds.of(state).divide(fork), Hold.ROWS, HoldRemark.ROWS)
             .by((state, fork) -> state.volumes.sums.retain(tenant -> fork.isHeir()), Volumes.ROWS)
             .prepared(Stripes::begin)
@@ -70,8 +74,10 @@ final class WalletDivision {
 
     /** With no group open, a branch with a share is the receiver's side of a hold. */
     private static boolean hasReceiver(Wallets state, Branch branch, Fork fork) {
-        return branch.shares().stream()
-                .map(share -> Heritage.slot(state.handleOf(share.account())))
-                .anyMatch(slot -> Heritage.keeper(fork, Lineage.parent(fork.partition()), slot) == fork.partition());
+        return branch.shares().stream().anyMatch(share -> keeps(fork, state.handleOf(share.account())));
+    }
+
+    private static boolean keeps(Fork fork, long handle) {
+        return Heritage.keeper(fork, Lineage.parent(fork.partition()), Heritage.slot(handle)) == fork.partition();
     }
 }

@@ -44,8 +44,12 @@ import io.windlass.features.wallet.legacy.EndTransfer;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.money.Registry;
 import io.windlass.features.wallet.orders.OrderAccount;
+import io.windlass.features.wallet.orders.OrderPosting;
 import io.windlass.features.wallet.orders.OrderRefund;
 import io.windlass.features.wallet.orders.OrderTransfer;
+import io.windlass.features.wallet.orders.OwnedAccounts;
+import io.windlass.features.wallet.orders.Postings;
+import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.features.wallet.packed.NameAccounts;
 import io.windlass.features.wallet.packed.WalletPacked;
 import io.windlass.features.wallet.runs.RunTransfers;
@@ -136,6 +140,8 @@ public final class WalletFeature
                             OrderTransfer.class,
                             OrderRefund.class,
                             OrderAccount.class,
+                            OrderPosting.class,
+                            OwnedAccounts.ClaimAccount.class,
                             NotedTransfer.class,
                             GroupTransfer.class,
                             TryBranch.class,
@@ -168,6 +174,8 @@ public final class WalletFeature
                             ArchivalEvent.class,
                             ChooseStripes.StripesChosen.class,
                             OrderRefund.RefundCounted.class,
+                            OrderPosting.PostingOrdered.class,
+                            OwnedAccounts.AccountClaimed.class,
                             DeferredTry.TryDeferred.class,
                             TryAbandoned.class,
                             PrefixEvent.class,
@@ -177,11 +185,12 @@ public final class WalletFeature
             .toList();
 
     private final Map<String, String> announcers;
+    private final ReservedPrefixes reserved;
     private final IntSupplier incarnation;
 
     /** A wallet without other systems. */
     public WalletFeature() {
-        this(Map.of());
+        this(Map.of(), ReservedPrefixes.NONE);
     }
 
     /**
@@ -190,18 +199,24 @@ public final class WalletFeature
      * @param announcers the events of other systems that {@code /v1/events} shows, in the order they are listed, each
      *     with the system whose grant lets a key read it
      */
-    public WalletFeature(Map<String, String> announcers) {
-        this(announcers, () -> 0);
+    public WalletFeature(Map<String, String> announcers, ReservedPrefixes reserved) {
+        this(announcers, reserved, () -> 0);
     }
 
-    private WalletFeature(Map<String, String> announcers, IntSupplier incarnation) {
+    private WalletFeature(Map<String, String> announcers, ReservedPrefixes reserved, IntSupplier incarnation) {
+        this.reserved = reserved;
         this.announcers = announcers;
         this.incarnation = incarnation;
     }
 
     @Override
     public WalletFeature in(IntSupplier cluster) {
-        return new WalletFeature(announcers, cluster);
+        return new WalletFeature(announcers, reserved, cluster);
+    }
+
+    /** The way in which another feature of a partition books transfers with its own events. */
+    public static Postings postings(TableSource source) {
+        return new Postings(new WalletState(source));
     }
 
     @Override
@@ -276,7 +291,7 @@ public final class WalletFeature
 
     @Override
     public List<Endpoint<Wallets>> endpoints() {
-        return CustomerRead.guard(WalletEndpoints.all(announcers), access());
+        return CustomerRead.guard(WalletEndpoints.all(announcers, reserved), access());
     }
 
     @Override

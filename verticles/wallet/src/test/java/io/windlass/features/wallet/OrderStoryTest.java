@@ -151,8 +151,8 @@ class OrderStoryTest {
     private static Transfer unreferenced(Transfer refund) {
         Note note = refund.note();
         var details = note.details().map(one -> new Note.Details(one.valueDate(), one.holdId(), Optional.empty()));
-        return refund.with(
-                new Note(note.description(), note.metadata(), note.original(), details, note.marks(), note.own()));
+        return refund.with(new Note(
+                note.description(), note.metadata(), note.original(), details, note.marks(), note.own(), note.owner()));
     }
 
     private String placeInAGroup() {

@@ -32,13 +32,16 @@ class OrderedTransfersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hotel:h1, h1:3czk8la6eqpee-1", "payments:owed:USD, payments:472-0-0"})
-    void aPartGoesBackWithoutForce(String account, String id) {
+    @CsvSource({
+        "hotel:h1, h1:3czk8la6eqpee-1, SUCCEEDED, 9.99",
+        "payments:owed:USD, payments:472-0-0, invalid-field force, 7.00"
+    })
+    void onlyAPartOfAStaysPaymentGoesBackWithoutForce(String account, String id, String answer, String balance) {
         wallet.open(account, "system", "affinity", true);
         wallet.transfer(id, in(1), account, "3.00");
 
-        has(reverse(id, in(1), "amount", "2.99"), "SUCCEEDED");
-        wallet.stands(in(1), "9.99", "0.00", "0.00");
+        has(reverse(id, in(1), "amount", "2.99"), answer);
+        wallet.stands(in(1), balance, "0.00", "0.00");
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -44,7 +45,8 @@ import java.util.stream.IntStream;
 public final class PartitionedWallet {
     static final int PARTITIONS = 4;
 
-    private final WalletFeature feature = new WalletFeature();
+    private final WalletFeature feature =
+            new WalletFeature(Map.of(), new ReservedPrefixes(List.of("hotel:", "payments:"), List.of()));
 
     /** Every state follows its tables for ever, so one serves all deliveries of a partition. */
     private final Map<LiveRun<Wallets>, Wallets> senders = new HashMap<>();

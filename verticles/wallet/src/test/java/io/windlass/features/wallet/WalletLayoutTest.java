@@ -43,9 +43,13 @@ import io.windlass.features.wallet.legacy.EndTransfer;
 import io.windlass.features.wallet.legacy.TransferEnded;
 import io.windlass.features.wallet.legacy.TransferReserved;
 import io.windlass.features.wallet.orders.AccountOrdered;
+import io.windlass.features.wallet.orders.AccountOwner;
 import io.windlass.features.wallet.orders.OrderAccount;
+import io.windlass.features.wallet.orders.OrderPosting;
 import io.windlass.features.wallet.orders.OrderRefund;
 import io.windlass.features.wallet.orders.OrderTransfer;
+import io.windlass.features.wallet.orders.OwnedAccounts;
+import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.features.wallet.orders.TransferOrdered;
 import io.windlass.features.wallet.packed.MalformedCodes;
 import io.windlass.features.wallet.runs.StepSamples;
@@ -56,6 +60,7 @@ import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Direction;
 import io.windlass.features.wallet.standing.Skips;
+import io.windlass.features.wallet.standing.TransferOwner;
 import io.windlass.features.wallet.tcc.BranchTried;
 import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.channel.Arrival;
@@ -122,7 +127,7 @@ class WalletLayoutTest {
             lines.add(rejection.number() + " " + rejection.code() + " " + rejection.status());
         }
         MalformedCodes.all().forEach((code, number) -> lines.add(number + " " + code + " malformed"));
-        for (Endpoint<Wallets> endpoint : WalletEndpoints.all(Map.of())) {
+        for (Endpoint<Wallets> endpoint : WalletEndpoints.all(Map.of(), ReservedPrefixes.NONE)) {
             lines.add(endpoint.number() + " " + endpoint.method() + " " + endpoint.path());
         }
         golden("numbers.txt", lines.stream().collect(Collectors.joining("\n", "", "\n")));
@@ -266,11 +271,24 @@ class WalletLayoutTest {
     private static Map<String, Event<Wallets>> orders() {
         Arrival arrival = new Arrival(0x106, 0x41);
         Transfer transfer = Transfer.of(CommandId.of("t-1"), 7, "alice", "bob", 0x31, 0x99);
+        TransferOwner owner = new TransferOwner(
+                "/v1/reservations",
+                new TransferOwner.Listener(6, "h1:1", 3),
+                Optional.of(new TransferOwner.Payment("h1:1-1", 0x38, -1)),
+                true);
+        Note note = new Note(
+                "", Metadata.NONE, Optional.empty(), Optional.empty(), 0, Optional.empty(), Optional.of(owner));
+        Transfer owned = new Transfer(transfer.id(), 7, transfer.from(), transfer.to(), 0x31, 0x99, note);
         OrderTransfer order = new OrderTransfer(arrival, 0x0605, "h1:1", transfer, 3);
         OpenAccount opening = new OpenAccount(7, "hotel:h1", 0x99, AccountKind.SYSTEM, 0, Metadata.NONE);
         return Map.of(
                 "TransferOrdered",
                 new TransferOrdered(order, true, 0x32, 0x33),
+                "PostingOrdered",
+                new OrderPosting.PostingOrdered(new OrderPosting(arrival, owned)),
+                "AccountClaimed",
+                new OwnedAccounts.AccountClaimed(new OwnedAccounts.ClaimAccount(new OwnedAccounts.OwnedAccount(
+                        0x37, new AccountOwner("payments", AccountOwner.Access.GUARDED, "advice")))),
                 "RefundCounted",
                 new OrderRefund.RefundCounted(
                         new OrderRefund(

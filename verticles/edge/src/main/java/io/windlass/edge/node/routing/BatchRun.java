@@ -28,12 +28,13 @@ import java.util.stream.IntStream;
  * @param group the partitions of its group
  */
 record BatchRun<S>(Feature<S> feature, HostedGroup group, Forwarding forwarding) {
-    /** The items that have a plan, by index. Plans run only in a group of several partitions. */
+    /** The items that have a guard or a plan, by index. Plans run only in a group of several partitions. */
     private static <S> SortedMap<Integer, Verb.Intent<S>> planned(List<Read<Verb.Intent<S>>> intents, int partitions) {
         SortedMap<Integer, Verb.Intent<S>> planned = new TreeMap<>();
-        for (int i = 0; i < intents.size() && partitions > 1; i++) {
+        for (int i = 0; i < intents.size(); i++) {
             if (intents.get(i) instanceof Read.Good<Verb.Intent<S>> good
-                    && good.value().spread().isPresent()) {
+                    && (good.value().guard().isPresent()
+                            || (partitions > 1 && good.value().spread().isPresent()))) {
                 planned.put(i, good.value());
             }
         }

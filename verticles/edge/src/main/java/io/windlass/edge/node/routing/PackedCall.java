@@ -51,14 +51,18 @@ final class PackedCall<S> {
             home.put(() -> refuse(packed, Reply.of(KeyClaim.ALONE), onDone));
             return;
         }
-        Optional<Plan<S>> before = before(edge);
+        after(guard(), home, onDone, () -> after(before(edge), home, onDone, () -> route(home, onDone)));
+    }
+
+    /** Runs {@code next} once {@code before} has succeeded. */
+    private void after(Optional<Plan<S>> before, Mailbox<Runnable> home, Runnable onDone, Runnable next) {
         if (before.isEmpty()) {
-            route(home, onDone);
+            next.run();
             return;
         }
         Consumer<Reply> then = reply -> {
             if (reply.isAccepted()) {
-                route(home, onDone);
+                next.run();
             } else {
                 refuse(packed, reply, onDone);
             }
@@ -191,5 +195,10 @@ final class PackedCall<S> {
                     .before(partitions.size(), partitions.get(0).settings().number());
         }
         return Optional.empty();
+    }
+
+    @SuppressWarnings("unchecked")
+    private Optional<Plan<S>> guard() {
+        return packed instanceof PlannedCommands<?> planned ? ((PlannedCommands<S>) planned).guard() : Optional.empty();
     }
 }

@@ -152,6 +152,7 @@ final class PlanRun<S> {
                 ? intent.spread().isEmpty() || !command.isAlwaysPlanned()
                 : intent.spread().isEmpty() && intent.route().target() == Route.Target.IDS;
         return isDirect
+                        && intent.guard().isEmpty()
                         && !(command instanceof ReadCommand<?>)
                         && !command.isLong()
                         && !intent.route().isShared()

@@ -24,7 +24,17 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
             onReply.accept(Reply.of(bad.why()));
             return;
         }
-        Verb.Intent<S> intent = groups.locate(feature, ((Read.Good<Verb.Intent<S>>) read).value());
+        Verb.Intent<S> asked = ((Read.Good<Verb.Intent<S>>) read).value();
+        if (asked.guard().isPresent()) {
+            Plan<S> guard = asked.guard().get();
+            run(
+                    feature,
+                    partitions -> guard.begin(partitions).then(() -> Plan.submit(asked.guardedBy(Optional.empty()))),
+                    onReply);
+            return;
+        }
+
+        Verb.Intent<S> intent = groups.locate(feature, asked);
         if (intent.spread().isPresent()
                 && (groups.of(feature).size() > 1 || intent.command().isAlwaysPlanned())) {
             int first = groups.of(feature).get(0).settings().number();

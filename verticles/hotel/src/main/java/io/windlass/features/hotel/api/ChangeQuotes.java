@@ -92,11 +92,15 @@ final class ChangeQuotes {
         Amendment next = Amendment.of(committed, now.get(), rebooking, rules, isHotel);
         List<Long> taxAmounts = rules.taxAmounts(bill, next.charges());
         long total = next.charges().total(taxAmounts);
+        if (!next.fits(bill, total)) {
+            return Answer.rejected(HotelRejection.TOO_MANY_CHANGES);
+        }
+
         Denomination money = committed.money(asked.id);
         return Answer.done(new Quote(
                 asked.id,
                 money.format(total),
-                money.format(total - bill.total()),
+                money.format(bill.difference(total)),
                 Optional.of(bill.notRefunded(total)).filter(units -> units > 0).map(money::format),
                 HotelDocuments.rates(next.target().nights(), money),
                 Tax.lines(bill.taxes(), next.charges().price(), taxAmounts, money),

@@ -4,11 +4,15 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
 import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.billing.PayBill;
+import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.HotelDivision;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.wallet.orders.AccountPlaces;
+import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Answer.Success;
@@ -24,11 +28,14 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -88,16 +95,47 @@ final class Checkouts {
                 id,
                 paying.accountId.orElse(PaymentOrder.HOME),
                 place -> new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket));
-        return forAccount(paying.accountId, request, withCommission(id, paying.accountId, request, plans.apply(pay)));
+        return forAccount(
+                id, paying.accountId, request, withCommission(id, paying.accountId, request, plans.apply(pay)));
     }
 
-    /** Refuses work with an account of payments, whose books would not learn of the transfer. */
-    static Read<Plan<Hotels>> forAccount(Optional<String> account, Request request, Plan<Hotels> work) {
+    /** Refuses work with an account of payments, whose books would not learn of the transfer, and notes one of cash. */
+    static Read<Plan<Hotels>> forAccount(
+            Reservation.Id id, Optional<String> account, Request request, Plan<Hotels> work) {
         if (account.isEmpty()) {
             return Read.good(work);
         }
-        return Read.good(partitions -> PaymentOrder.<Hotels>isBooked(request, account.get())
-                .then(isBooked -> isBooked ? Plan.refuse(BOOKED_ACCOUNT) : work.begin(partitions)));
+
+        boolean isNewest = request.writes(Bill.FORMAT);
+        return Read.good(partitions -> Plan.read(
+                        AccountPlaces.route(request, account.get()),
+                        new FindPayer(id.tenant(), account.get(), isNewest))
+                .then(payer -> {
+                    if (payer.isBooked) {
+                        return Plan.refuse(BOOKED_ACCOUNT);
+                    }
+                    return payer.isCash && isNewest
+                            ? Plan.submit(HotelDivision.route(id), new BillCommand.NoteCash(id, account.get()))
+                                    .then(() -> work.begin(partitions))
+                            : work.begin(partitions);
+                }));
+    }
+
+    private record PayerKind(boolean isBooked, boolean isCash) {}
+
+    /**
+     * A missing account may yet become one of payments. Up to format 5 accounts store no owner, so their kind tells.
+     */
+    private record FindPayer(int tenant, String account, boolean storesOwners) implements RowLookup<Hotels, PayerKind> {
+        @Override
+        public PayerKind read(Hotels committed, Moment now) {
+            Optional<Receivers.Funds> found = committed.accounts.find(tenant, account);
+            boolean isBooked = account.startsWith(PaymentOrder.HOME)
+                    && found.map(funds -> storesOwners ? committed.accounts.isOwned(tenant, account) : funds.isSystem())
+                            .orElse(true);
+            return new PayerKind(
+                    isBooked, found.filter(Receivers.Funds::isExternal).isPresent());
+        }
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */
@@ -106,7 +144,10 @@ final class Checkouts {
         return new Verb.Intent<>(route, command.apply(0), command);
     }
 
-    /** Gives the stay the fee of the hotel's seller before an account pays. A hotel that is no seller has none. */
+    /**
+     * Gives the stay the fee of the hotel's seller before an account pays. A hotel has none if it is no seller, or
+     * keeps the terms of 0.4.0.
+     */
     static Plan<Hotels> withCommission(Reservation.Id id, Optional<String> account, Request request, Plan<Hotels> pay) {
         if (account.isEmpty() || !id.reservationId().matches("[\\w.-]{1,64}:.*")) {
             return pay;
@@ -115,10 +156,11 @@ final class Checkouts {
         Route route = Route.of(id.tenant(), id.reservationId());
         return partitions -> request.routes()
                 .<Hotels>call(node, "GET /v1/sellers/{}", id.hotelId().account())
-                .then(seller -> Boolean.TRUE.equals(seller.members().get("closed"))
+                .map(seller -> seller.members().containsKey("terms") ? Map.<String, Object>of() : seller.members())
+                .then(seller -> Boolean.TRUE.equals(seller.get("closed"))
                         ? Plan.ask(route, unlessNewSale(id)).map(success -> seller)
                         : Plan.done(seller))
-                .map(seller -> new BigDecimal((String) seller.members().getOrDefault("fee_percent", "0"))
+                .map(seller -> new BigDecimal((String) seller.getOrDefault("fee_percent", "0"))
                         .movePointRight(2)
                         .intValueExact())
                 .then(rate -> Plan.submit(route, new BillCommand.SetCommission(id, rate)))
@@ -135,7 +177,7 @@ final class Checkouts {
                     .reservations
                     .find(id)
                     .filter(one -> one.status() == Reservation.Status.DRAFT
-                            && committed.bill(one).commission().isPresent())
+                            && committed.bill(one).fee().isPresent())
                     .isPresent();
             return new Finding.Found<>(isNew ? PaymentOrder.sellerClosed() : Answer.done());
         };

@@ -5,15 +5,19 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists the reservations of a tenant whose money is due and not on its way. */
 record ListStuckRefunds(
@@ -35,18 +39,33 @@ record ListStuckRefunds(
     /** A page of the list. */
     record StuckReservations(
             @Property("The reservations, by id.") List<Booking> reservations,
-            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor,
+
+            @Since(6) @Property("The hotels whose account is negative, by id.")
+            List<OverdrawnHotels.Overdrawn> accounts)
+            implements RecordDocument {}
 
     @Override
     public Step<Hotels, Answer> begin(int partitions) {
         return Plan.readAll(partitions, new LookAfter(tenant, limit + 1, cursor))
-                .map(this::page);
+                .then(parts -> new OverdrawnHotels(tenant, limit + 1, partitions)
+                        .after(cursor)
+                        .map(hotels -> page(Pages.joined(parts, ListStuckRefunds::id), hotels)));
     }
 
-    private Answer page(List<List<Booking>> parts) {
-        List<Booking> all = Pages.joined(parts, ListStuckRefunds::id);
+    /** Reservations and hotels share one order, by id. */
+    private Answer page(List<Booking> stays, List<OverdrawnHotels.Overdrawn> hotels) {
+        List<String> ids = Stream.concat(
+                        stays.stream().map(ListStuckRefunds::id),
+                        hotels.stream().map(one -> one.id().hotelId()))
+                .sorted()
+                .toList();
+        Optional<String> last = Pages.next(ids, limit, id -> id);
+        Predicate<String> isListed = id -> last.isEmpty() || id.compareTo(last.get()) <= 0;
         return Answer.done(new StuckReservations(
-                all.stream().limit(limit).toList(), Pages.next(all, limit, ListStuckRefunds::id)));
+                stays.stream().filter(one -> isListed.test(id(one))).toList(),
+                last,
+                hotels.stream().filter(one -> isListed.test(one.id().hotelId())).toList()));
     }
 
     private static String id(Booking booking) {

@@ -2,6 +2,7 @@ package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.billing.ChangeStay;
+import io.windlass.features.hotel.billing.CreditCommand;
 import io.windlass.features.hotel.billing.PayBill;
 import io.windlass.features.hotel.rules.ChangeReservation;
 import io.windlass.features.hotel.rules.OwnPrice;
@@ -63,6 +64,15 @@ public final class StayEndpoints {
                                 successes,
                                 request -> change(request, payments))),
                 ChangeQuotes.ENDPOINT,
+                ShowFolio.ENDPOINT,
+                RecordEndpoint.post(652, PATH + "/credits", Endpoint.Scope.OPERATE, "Gives the guest a credit")
+                        .submits(
+                                CreditCommand.GiveCredit.class,
+                                Booking.class,
+                                Answer.Success.CREATED,
+                                Answer.Success.DONE),
+                RecordEndpoint.post(653, PATH + "/credits/{credit_id}/void", Endpoint.Scope.OPERATE, "Voids a credit")
+                        .submits(CreditCommand.VoidCredit.class, Booking.class),
                 RecordEndpoint.post(651, PATH + "/end-debt", Endpoint.Scope.OPERATE, "Waives the guest's debt")
                         .submits(BillCommand.WaiveDebt.class, Booking.class),
                 attendance(630, "/check-in", "Checks the guest in", Reservation.Status.CHECKED_IN),
@@ -72,7 +82,7 @@ public final class StayEndpoints {
                                 633,
                                 PATH + "/refund",
                                 Endpoint.Scope.OPERATE,
-                                "Repeats refused refunds, also to another account")
+                                "Repeats refused refunds, also to another account, and books those of cash")
                         .serves(
                                 Repeating.class,
                                 form -> new Verb.Run<>(
@@ -122,6 +132,7 @@ public final class StayEndpoints {
                     place -> new ChangeStay(
                             new ChangeReservation(asked, ticket, place, request.find(Preconditions.IF_MATCH)), price));
             return Checkouts.forAccount(
+                    id,
                     asked.accountId(),
                     request,
                     Checkouts.withCommission(id, asked.accountId(), request, partitions -> Plan.submit(intent)));
@@ -135,6 +146,6 @@ public final class StayEndpoints {
                             asked.accountId.map(name -> new TransferOrder.Party(name, place));
                     return new BillCommand.RefundAgain(asked.id, account);
                 });
-        return Checkouts.forAccount(asked.accountId, request, partitions -> Plan.submit(intent));
+        return Checkouts.forAccount(asked.id, asked.accountId, request, partitions -> Plan.submit(intent));
     }
 }

@@ -47,8 +47,8 @@ public record Amendment(Folio.Target target, Charges charges) {
             RoomNight next = missing.getOrDefault(old.date(), old.with(0, true));
             int rooms = Math.min(old.rooms(), next.rooms());
             boolean isBookedAnew = changesDates && rules.isBookedAnew(old.policy(), today);
-            long sold = isBookedAnew ? Math.min(old.rate(), rebooking.offered(old.date())) : old.rate();
-            long rate = rebooking.rate(old.typeNumber() == next.typeNumber() ? sold : next.rate(), old.rate());
+
+            long rate = rebooking.rate(old.typeNumber() == next.typeNumber() ? old.rate() : next.rate(), old.rate());
             Charges.Policy kept =
                     isBookedAnew ? old.policy().movedTo(new Charges.Policy(arrival, steps)) : old.policy();
             Charges.Policy policy = bill.isConfirmed() ? kept : next.policy();
@@ -65,6 +65,12 @@ public record Amendment(Folio.Target target, Charges charges) {
                 withFirstRates(wanted, lines),
                 new Charges(List.copyOf(lines), bill.charges().fees() + fee)
                         .holding(now.status().holdsRooms(), firstOpen));
+    }
+
+    /** Whether a bill has room for these lines, and for the payment that brings it to {@code total}. */
+    public boolean fits(Bill bill, long total) {
+        return charges.lines().size() <= Charges.LINES_MAX
+                && !(bill.isConfirmed() && bill.rise(total) > 0 && bill.isFull());
     }
 
     private static Folio.Target withFirstRates(Folio.Target wanted, List<RoomNight> lines) {

@@ -31,6 +31,8 @@ import java.util.Optional;
 /** A command about one reservation and its bill. */
 public sealed interface BillCommand extends RecordCommand<Hotels>
         permits PayBill,
+                CreditCommand,
+                BillCommand.NoteCash,
                 ChangeStay,
                 BillCommand.SetCommission,
                 CancelStay,
@@ -205,12 +207,23 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
     record SetCommission(Reservation.Id reservation, int rate) implements BillCommand {
         @Override
         public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
-            boolean isNews = bill.commission()
+            boolean isNews = bill.fee()
                     .map(one -> one.rate(bill.movements()) != rate)
                     .orElse(now.status().holdsRooms() && !bill.isConfirmed() && !bill.isPaying());
             return isNews && now.status() != Status.EXPIRED
                     ? Outcome.logged(new BillEvent.CommissionSet(this))
                     : Outcome.answered(Answer.done());
+        }
+    }
+
+    /** Notes that an account which is about to pay stands for cash. */
+    @Message(value = 0x064E, format = Bill.FORMAT)
+    record NoteCash(Reservation.Id reservation, String accountId) implements BillCommand {
+        @Override
+        public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
+            return bill.cashAccounts().contains(accountId) || now.status() == Status.EXPIRED
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new BillEvent.CashNoted(this));
         }
     }
 

@@ -3,7 +3,7 @@ package io.windlass.features.hotel.billing;
 import io.windlass.features.hotel.rules.ChangeReservation;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Charges;
-import io.windlass.features.hotel.state.Commission;
+import io.windlass.features.hotel.state.Credit;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
@@ -13,6 +13,7 @@ import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.StayFee;
 import io.windlass.features.hotel.state.StayWebhook;
 import io.windlass.features.hotel.state.Tender;
 import io.windlass.features.hotel.state.UnpaidRooms;
@@ -20,6 +21,7 @@ import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.PaymentOutcome.Standing;
+import io.windlass.features.wallet.orders.ReversalNotice;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.effect.Retry;
@@ -40,15 +42,15 @@ public final class BillEditor {
     private final Reservation earlier;
     private final Bill before;
     private final BillPayments payments;
+    private final BillCredits credits;
     private Reservation now;
     private String user;
     private Charges charges;
     private boolean isConfirmed;
-    private long goodwill;
-    private long recovered;
+
     private Optional<Bill.Proposal> pending;
     private Optional<TransferOrder.Party> successor;
-    private Optional<Bill.Annulment> annulment;
+
     private long retryNanos;
     private boolean isReleased;
     private Optional<String> webhook = Optional.empty();
@@ -63,11 +65,10 @@ public final class BillEditor {
         this.user = before.user();
         this.charges = before.charges();
         this.isConfirmed = before.isConfirmed();
-        this.goodwill = before.goodwill();
-        this.recovered = before.recovered();
+        this.credits = new BillCredits(before);
         this.pending = before.pending();
         this.successor = before.successor();
-        this.annulment = before.annulment();
+
         this.retryNanos = before.schedule().retryNanos() == Retry.NEVER
                 ? 0
                 : before.schedule().retryNanos();
@@ -89,20 +90,34 @@ public final class BillEditor {
     }
 
     void setCommission(int rate) {
-        payments.put(before.commission()
-                .orElse(Commission.NONE)
-                .with(before.tenders(), new Commission.Rate(before.movements(), rate)));
+        payments.put(
+                before.fee().orElse(StayFee.NONE).with(before.tenders(), new StayFee.Rate(before.movements(), rate)));
     }
 
     /** Takes the wallet's answer to a transfer of commission. */
     void settleCommission(boolean isMade) {
-        Commission after = payments.commission().orElseThrow().answered(isMade);
+        StayFee after = state.older.answered(payments.commission().orElseThrow(), isMade);
         payments.put(after);
         retryNanos = moment.timeNanos() + Bill.BACKOFF.nanos(after.transfers());
     }
 
     void waiveDebt() {
-        goodwill += before.due();
+        credits.writeOff(before.due());
+    }
+
+    /** The refund of a credit is none of the cancellation. */
+    void give(Credit credit) {
+        credits.add(credit);
+        credits.countOtherRefund(bill().refunded() - before.refunded());
+    }
+
+    void voidCredit(String id) {
+        credits.cancel(id);
+        payments.keepBack(bill().due());
+    }
+
+    void addCash(String accountId) {
+        payments.addCash(accountId);
     }
 
     void ask() {
@@ -167,18 +182,15 @@ public final class BillEditor {
 
     /** Cancels the stay, or forgives more of a cancelled one. The author and the reason of the first time stand. */
     void cancel(String by, String reason, long credit, LocalDate firstOpen) {
-        Bill.Annulment first = annulment.orElse(new Bill.Annulment(by, reason, 0, before.refunded(0) - recovered));
-        // The cancellation that a restore has lost was in time for its refund.
-        goodwill += recovered;
-        recovered = 0;
-        annulment = Optional.of(new Bill.Annulment(first.by(), first.reason(), credit, first.otherRefunds()));
+        credits.annul(by, reason, credit, before.refunded());
         successor = Optional.empty();
         payments.tenders(one -> !one.isOfChange()).forEach(payments::withdraw);
         note(Status.CANCELLED, firstOpen);
-        repeatRefunds(Optional.empty());
+        payments.repeatRefunds(before, Optional.empty());
     }
 
     void repeatRefunds(Optional<TransferOrder.Party> account) {
+        payments.handOverCash();
         payments.repeatRefunds(before, account);
     }
 
@@ -186,7 +198,7 @@ public final class BillEditor {
     void tend() {
         if (retryNanos <= moment.timeNanos()) {
             payments.tenders(Tender::isRetried).forEach(one -> payments.put(one.granting(0, one.payee())));
-            payments.commission().map(Commission::retried).ifPresent(payments::put);
+            payments.commission().map(fee -> fee.plusPaid(0)).ifPresent(payments::put);
         }
         if (before.schedule().releaseNanos() <= moment.timeNanos()) {
             payments.tenders(Tender::isEarned).forEach(payments::release);
@@ -195,13 +207,10 @@ public final class BillEditor {
     }
 
     void eraseGuest() {
-        Stay stay = now.stay();
-        now = now.with(
-                now.roomType(),
-                new Stay(stay.hotelId(), stay.roomType(), stay.checkIn(), stay.checkOut(), stay.rooms(), ERASED),
-                now.nights());
+        now = now.with(now.roomType(), now.stay().with(ERASED), now.nights());
         user = "";
-        annulment = annulment.map(one -> new Bill.Annulment(one.by(), "", one.credit(), one.otherRefunds()));
+
+        credits.eraseReasons();
         before.tenders().forEach(payments::eraseBuyer);
     }
 
@@ -217,36 +226,56 @@ public final class BillEditor {
                                     : tender.payment().refused(refusal)));
             return;
         }
-        if (outcome.reversed() != 0) {
-            goodwill += payments.reversed(tender, outcome.reversed()).granted() - tender.granted();
-            annulment = annulment.map(one -> one.plusOtherRefunds(outcome.reversed()));
+        long overtaken = payments.orderedRefund(tender).amount() - tender.owed();
+        if (outcome.reversed() != 0 || (outcome.isOvertaken() && overtaken > 0)) {
+            long granted = payments.reversed(credits.revoking(tender, outcome.reversed()), outcome.reversed())
+                    .granted();
+            credits.addOlderReversal(outcome.reversed(), granted - tender.granted(), before);
+            credits.countOtherRefund(outcome.reversed() != 0 ? outcome.reversed() : overtaken);
             return;
         }
+
+        // A reversal that came while the refund was under way has lowered the amount that was owed.
+        credits.refundedElsewhere("", refusal == 0 ? Math.max(0, overtaken) : 0);
         int attempt = payments.refunded(tender, refusal == 0);
         retryNanos = moment.timeNanos() + Bill.BACKOFF.nanos(attempt + 1);
         announceIf(refusal == 0, HotelWebhooks.REFUNDED);
         announceIf(refusal != 0 && attempt == 1, HotelWebhooks.REFUND_FAILED);
     }
 
+    /** Takes the wallet's notice that a client has reversed a part of a payment, or has undone that. */
+    void settle(Tender tender, ReversalNotice notice) {
+        long undone = Math.max(0, -notice.amount());
+        Tender after = tender.revoking(undone).told(tender.standing().plusReturned(notice.amount()), false);
+        payments.put(after);
+        payments.noteReversal(after, refundKind(), notice.id(), notice.amount());
+        revoked(notice.id(), undone);
+        credits.refundedElsewhere(notice.id(), Math.max(0, after.refunded() - tender.refunded()));
+        announceIf(undone == 0, HotelWebhooks.REFUNDED);
+    }
+
+    private void revoked(String refundId, long amount) {
+        if (amount > 0) {
+            credits.revoke(refundId, amount);
+            isReleased = false;
+        }
+    }
+
     /** Takes a statement about a card. */
     void settle(Tender tender, PaymentOutcome outcome, Standing standing) {
         long revoked = outcome.news() == PaymentOutcome.News.REFUND_REVOKED ? outcome.amount() : 0;
-        if (revoked > 0) {
-            goodwill = Math.max(0, goodwill - revoked);
-            isReleased = false;
-        }
+        revoked("", revoked);
         Tender after = tender.revoking(revoked)
                 .told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK)
                 .with(tender.stated(standing, outcome.refusal()));
         long elsewhere = standing.lost() == tender.standing().lost()
                 ? Math.max(0, after.refunded() - tender.refunded())
                 : after.granted() - tender.granted();
-        if (payments.recovers(outcome.refundId()) && annulment.isEmpty()) {
-            recovered += elsewhere;
+        if (payments.recovers(outcome.refundId()) && credits.annulment().isEmpty()) {
+            credits.recover(elsewhere);
         } else {
-            goodwill += elsewhere;
+            credits.refundedElsewhere(outcome.refundId(), elsewhere);
         }
-        annulment = annulment.map(one -> one.plusOtherRefunds(elsewhere - revoked));
         advance(tender, after);
         if (!outcome.refundId().isEmpty()) {
             State refund = switch (outcome.news()) {
@@ -321,7 +350,7 @@ public final class BillEditor {
     }
 
     private Movement.Kind refundKind() {
-        return annulment.isPresent() ? Movement.Kind.CANCELLATION_REFUND : Movement.Kind.REFUND;
+        return credits.annulment().isPresent() ? Movement.Kind.CANCELLATION_REFUND : Movement.Kind.REFUND;
     }
 
     private Bill bill() {
@@ -339,26 +368,27 @@ public final class BillEditor {
                 payments.refunds(),
                 payments.next(),
                 isConfirmed,
-                goodwill,
-                recovered,
+                credits.writtenOff(),
+                credits.recovered(),
                 pending,
                 successor,
-                annulment,
+                credits.annulment(),
                 schedule,
                 state.rules().taxAmounts(before, charges),
                 payments.commission(),
-                schedule.isStuck() ? since : 0);
+                schedule.isStuck() ? since : 0,
+                credits.lines(),
+                before.firstOwned(),
+                payments.cashAccounts());
     }
 
     private void store() {
-        long unpaid = bill().unpaid();
-        goodwill = bill().standingGoodwill();
-        recovered = Math.min(recovered, Math.max(0, unpaid - goodwill));
-        payments.grant(-unpaid);
+        credits.follow(bill());
+        payments.grant(-bill().unpaid());
         payments.refund(refundKind(), now.stay());
         payments.payCommission(now.stay());
-        now = now.with(status(bill()), now.money());
-        Bill after = bill(schedule(bill()));
+        now = now.with(bill().status(now.status()), now.money());
+        Bill after = bill(bill().nextWork(now, retryNanos, isReleased));
         state.nights.rebook(before, after);
         UnpaidRooms.count(state, earlier, before.user(), -1);
         UnpaidRooms.count(state, now, user, 1);
@@ -366,27 +396,5 @@ public final class BillEditor {
         state.bills.put(state.rules().stored(after));
         webhook.or(() -> StayWebhook.event(now.status()).filter(any -> now.status() != earlier.status()))
                 .ifPresent(event -> state.announce(now.id(), event, moment));
-    }
-
-    private Status status(Bill bill) {
-        if (now.status().compareTo(Status.PAID) > 0) {
-            return now.status();
-        }
-        if (isConfirmed) {
-            return bill.due() == 0 ? Status.PAID : Status.PENDING;
-        }
-        return bill.has(Tender::isOpen) ? Status.PENDING : Status.DRAFT;
-    }
-
-    /** Card money is not released while it includes a refund that payments have not set aside. */
-    private Folio.Schedule schedule(Bill bill) {
-        boolean isHeld = isReleased
-                || !bill.has(Tender::isEarned)
-                || bill.has(one -> one.isEarned() && one.owed() > one.standing().owed());
-        return new Folio.Schedule(
-                bill.isRetried() ? retryNanos : Retry.NEVER,
-                isHeld ? Retry.NEVER : bill.asPaid(now).endNanos(),
-                isReleased,
-                bill.isStuck());
     }
 }

@@ -2,7 +2,9 @@ package io.windlass.features.hotel.billing;
 
 import io.windlass.features.hotel.rules.DraftedWithTaxes;
 import io.windlass.features.hotel.rules.Movements;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Booking;
+import io.windlass.features.hotel.state.Credit;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
@@ -220,6 +222,43 @@ public sealed interface BillEvent extends RecordEvent<Hotels>, ComputedEvent<Hot
         @Override
         public Answer answer(Hotels state, Moment moment) {
             return Answer.done(Booking.of(state.reservations.get(cause.reservation()), state));
+        }
+    }
+
+    /** A stay has a credit. */
+    @Message(value = 0x06CD, format = Bill.FORMAT)
+    record CreditGiven(CreditCommand.GiveCredit cause, Credit credit) implements Ordering {
+        @Override
+        public void compute(Hotels state, Moment moment) {
+            BillEditor.edit(state, cause.reservation(), moment, editor -> editor.give(credit));
+        }
+
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return Answer.created(Booking.of(state.reservations.get(cause.reservation()), state));
+        }
+    }
+
+    /** A credit no longer counts. */
+    @Message(value = 0x06CE, format = Bill.FORMAT)
+    record CreditVoided(CreditCommand.VoidCredit cause) implements BillEvent {
+        @Override
+        public void compute(Hotels state, Moment moment) {
+            BillEditor.edit(state, cause.reservation(), moment, editor -> editor.voidCredit(cause.creditId()));
+        }
+
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return Answer.done(Booking.of(state.reservations.get(cause.reservation()), state));
+        }
+    }
+
+    /** The refunds to an account wait for the desk. */
+    @Message(value = 0x06CF, format = Bill.FORMAT)
+    record CashNoted(BillCommand.NoteCash cause) implements BillEvent {
+        @Override
+        public void compute(Hotels state, Moment moment) {
+            BillEditor.edit(state, cause.reservation(), moment, editor -> editor.addCash(cause.accountId()));
         }
     }
 }

@@ -1,21 +1,20 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.features.hotel.rules.OrderSubjects;
 import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Commission;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Movement.State;
+import io.windlass.features.hotel.state.OlderStays;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.StayFee;
 import io.windlass.features.hotel.state.StayRules;
 import io.windlass.features.hotel.state.Tender;
-import io.windlass.features.hotel.state.Whereabouts;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.AccountOrder;
-import io.windlass.features.wallet.orders.Labels;
+import io.windlass.features.wallet.orders.Ownership;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.rule.Moment;
@@ -33,8 +32,10 @@ final class BillPayments {
     /** The commission has this number in place of that of a payment. */
     private static final int COMMISSION = -1;
 
+    private static final String RESOURCE = "/v1/reservations";
+
     private final Channels channels;
-    private final Whereabouts whereabouts;
+    private final BillOrders orders;
     private final StayRules rules;
     private final Moment moment;
     private final Reservation.Id id;
@@ -42,19 +43,27 @@ final class BillPayments {
     private final List<Tender> tenders;
     private final List<Movement> refunds;
     private int next;
-    private Optional<Commission> commission;
+    private Optional<StayFee> commission;
+    private final OlderStays older;
+    private final Optional<Integer> firstOwned;
+    private final List<String> cashAccounts;
+    private boolean isAtDesk;
 
     BillPayments(Hotels state, Bill bill, Moment moment) {
         this.channels = state.channels();
-        this.whereabouts = state.whereabouts;
+
         this.rules = state.rules();
         this.moment = moment;
         this.id = bill.id();
         this.hotel = state.hotel(id);
+        this.orders = new BillOrders(id, hotel, state.whereabouts);
         this.tenders = new ArrayList<>(bill.tenders());
         this.refunds = new ArrayList<>(bill.refunds());
         this.next = bill.movements();
-        this.commission = bill.commission();
+        this.commission = bill.fee();
+        this.older = state.older;
+        this.firstOwned = bill.firstOwned();
+        this.cashAccounts = new ArrayList<>(bill.cashAccounts());
     }
 
     List<Tender> tenders(Predicate<Tender> condition) {
@@ -78,35 +87,48 @@ final class BillPayments {
                 && refunds.stream().noneMatch(one -> one.progress().reference().equals(refundId));
     }
 
-    Optional<Commission> commission() {
+    Optional<StayFee> commission() {
         return commission;
     }
 
     /** Orders the transfer that makes the commission follow the money that the hotel keeps of accounts. */
     void payCommission(Stay stay) {
         List<Tender> ofAccounts = tenders(one -> !one.payment().isByCard());
-        long due = commission.map(one -> one.due(ofAccounts)).orElse(0L);
-        if (due == 0) {
+        if (commission.isEmpty()) {
             return;
         }
-        Commission after = commission.orElseThrow().ordering(due);
+
+        long due = commission.get().due(ofAccounts);
+        StayFee after = firstOwned.isPresent()
+                ? commission.get().plusPaid(due)
+                : older.ordering(commission.get(), due).orElse(commission.get());
+        boolean isOrdered = after.transfers() > commission.get().transfers();
         put(after);
+        if (!isOrdered) {
+            return;
+        }
+
         TransferOrder.Party platform =
-                new TransferOrder.Party(Commission.ACCOUNT + hotel.money().code(), hotel.accountPartition());
+                new TransferOrder.Party(StayFee.ACCOUNT + hotel.money().code(), hotel.accountPartition());
         new AccountOrder(
                         id.tenant(),
-                        whereabouts.present(id.tenant(), platform),
+                        orders.whereabouts().present(id.tenant(), platform),
                         hotel.money().currency())
                 .send(channels, moment);
         String reference = id.reservationId() + "-f" + after.transfers();
-        transfer(
+        TransferOrder order = orders.transfer(
                 Movement.payment(COMMISSION, platform, Math.abs(due), Movement.Cause.NONE, reference),
                 due > 0 ? hotel.account() : platform,
-                due > 0 ? platform : hotel.account(),
-                "commission: " + dates(stay));
+                due > 0 ? platform : hotel.account());
+        String description = "commission: " + BillOrders.dates(stay);
+        if (firstOwned.isPresent()) {
+            order.post(channels, moment, description, orders.labels(), PaymentOrder.audited(RESOURCE));
+        } else {
+            order.send(channels, moment, description, orders.labels());
+        }
     }
 
-    void put(Commission changed) {
+    void put(StayFee changed) {
         commission = Optional.of(changed);
     }
 
@@ -122,14 +144,25 @@ final class BillPayments {
         tenders.add(Tender.of(payment, 0, 0));
         next++;
         if (!payment.isByCard()) {
-            transfer(payment, payment.party(), hotel.account(), "stay: " + dates(stay));
+            TransferOrder order = orders.transfer(payment, payment.party(), hotel.account());
+            if (isOwned(payment)) {
+                order.send(
+                        channels,
+                        moment,
+                        "stay: " + BillOrders.dates(stay),
+                        orders.labels(),
+                        Ownership.of(RESOURCE, Hotels.SYSTEM, id.reservationId())
+                                .ofPayment(payment.progress().reference(), payment.amount()));
+            } else {
+                order.send(channels, moment, "stay: " + BillOrders.dates(stay), orders.labels());
+            }
             return;
         }
         Stay.Guest guest = stay.guest();
         String name = hotel.profile().name();
         new PaymentOrder(
-                        back(payment),
-                        card(payment),
+                        orders.back(payment),
+                        orders.card(payment),
                         new PaymentOrder.Payer(user.isEmpty() ? guest.email().orElse(guest.name()) : user, returnUrl),
                         new PaymentOrder.Payee(hotel.id().account(), name),
                         payment.amount(),
@@ -138,9 +171,32 @@ final class BillPayments {
                 .checkOut(
                         channels,
                         moment,
-                        partition(payment),
-                        name + ", " + dates(stay),
+                        orders.partition(payment),
+                        name + ", " + BillOrders.dates(stay),
                         guest.email().orElse(""));
+    }
+
+    private boolean isOwned(Movement payment) {
+        return firstOwned.filter(first -> first <= payment.number()).isPresent();
+    }
+
+    List<String> cashAccounts() {
+        return List.copyOf(cashAccounts);
+    }
+
+    /** Notes an external account that is about to pay, and forgets those that never have. */
+    void addCash(String accountId) {
+        if (cashAccounts.size() >= Bill.TENDERS_MAX) {
+            cashAccounts.retainAll(tenders.stream()
+                    .map(one -> one.payment().party().accountId())
+                    .toList());
+        }
+        cashAccounts.add(accountId);
+    }
+
+    /** Lets this event book the refunds of cash. */
+    void handOverCash() {
+        isAtDesk = true;
     }
 
     /** Drops the failed payments. Their buyer goes too, since a later erasure would not find it. */
@@ -152,19 +208,19 @@ final class BillPayments {
 
     void eraseBuyer(Tender one) {
         if (one.payment().isByCard()) {
-            PaymentOrder.eraseBuyer(channels, moment, partition(one.payment()), card(one.payment()));
+            PaymentOrder.eraseBuyer(channels, moment, orders.partition(one.payment()), orders.card(one.payment()));
         }
     }
 
     /** Closes a checkout page. The money of a transfer, a debit or a quicker card arrives, and is then refunded. */
     void withdraw(Tender one) {
         if (one.isOpen() && one.payment().isByCard() && !one.isDebiting()) {
-            PaymentOrder.withdraw(channels, moment, partition(one.payment()), card(one.payment()));
+            PaymentOrder.withdraw(channels, moment, orders.partition(one.payment()), orders.card(one.payment()));
         }
     }
 
     void release(Tender one) {
-        PaymentOrder.release(channels, moment, partition(one.payment()), card(one.payment()));
+        PaymentOrder.release(channels, moment, orders.partition(one.payment()), orders.card(one.payment()));
     }
 
     /** Asks for a statement about each card. */
@@ -190,6 +246,17 @@ final class BillPayments {
         }
     }
 
+    /** Cancels up to {@code amount} of the refunds to accounts that wait, because the guest owes that again. */
+    void keepBack(long amount) {
+        long left = amount;
+        for (Tender one : tenders(Tender::isRetried)) {
+            long part = Math.min(left, one.owed());
+            put(one.revoking(part));
+            refunds.removeIf(each -> part == one.owed() && each.payment() == one.number() && each.isStuck());
+            left -= part;
+        }
+    }
+
     /** Repeats refused refunds. {@code account} gets those of the wallet, or those of cards if there are no others. */
     void repeatRefunds(Bill before, Optional<TransferOrder.Party> account) {
         for (Tender one : tenders(each -> each.owed() > 0)) {
@@ -206,6 +273,11 @@ final class BillPayments {
     void refund(Movement.Kind kind, Stay stay) {
         for (Tender one : tenders(
                 each -> each.isDue() && !each.isAsked() && each.payment().state() != State.DISPUTED)) {
+            if (cashAccounts.contains(one.payee().accountId()) && !isAtDesk) {
+                put(one.waiting());
+                continue;
+            }
+
             List<Movement> refused = refunds.stream()
                     .filter(each -> each.payment() == one.number() && each.isStuck())
                     .toList();
@@ -219,7 +291,7 @@ final class BillPayments {
                                 .sum();
                 Movement refund = note(
                         one, kind, new Movement.Progress(State.ORDERED, attempts, id.movement(next), one.owed(), 0));
-                orderRefund(one, refund, "refund: " + dates(stay));
+                orderRefund(one, refund, "refund: " + BillOrders.dates(stay));
             }
             put(one.asked(true));
             next++;
@@ -265,7 +337,19 @@ final class BillPayments {
         return after;
     }
 
-    private Movement orderedRefund(Tender of) {
+    /** Lists the money that a client's reversal has brought back, or takes a part of it off the list. */
+    void noteReversal(Tender of, Movement.Kind kind, String reversalId, long amount) {
+        long listed = refunds.stream()
+                .filter(one -> one.progress().reference().equals(reversalId))
+                .mapToLong(one -> one.progress().moved())
+                .sum();
+        Movement noted = note(of, kind, new Movement.Progress(State.SUCCEEDED, 1, reversalId, listed + amount, 0));
+        if (listed + amount <= 0) {
+            refunds.remove(noted);
+        }
+    }
+
+    Movement orderedRefund(Tender of) {
         return refunds.stream()
                 .filter(one -> one.payment() == of.number() && one.state() == State.ORDERED)
                 .findFirst()
@@ -273,56 +357,33 @@ final class BillPayments {
     }
 
     private void orderRefund(Tender of, Movement refund, String description) {
+        TransferOrder order = orders.transfer(refund, hotel.account(), of.payee());
+        if (isOwned(of.payment())) {
+            order.send(
+                    channels,
+                    moment,
+                    description,
+                    orders.labels(),
+                    PaymentOrder.audited(RESOURCE)
+                            .ofRefund(
+                                    of.payment().progress().reference(),
+                                    of.payment().amount()));
+            return;
+        }
         if (!rules.countsReversals()) {
-            transfer(refund, hotel.account(), of.payee(), description);
+            order.send(channels, moment, description, orders.labels());
             return;
         }
         TransferOrder.Refunded payment = new TransferOrder.Refunded(
                 of.payment().party().accountId(),
                 of.payment().progress().reference(),
                 of.standing().returned());
-        order(refund, hotel.account(), of.payee()).refund(channels, moment, description, labels(), payment);
+        order.refund(channels, moment, description, orders.labels(), payment);
     }
 
     private void settle(Tender one, long granted) {
         Movement payment = one.payment();
-        new PaymentOrder.Settlement(back(payment), card(payment), granted, id.movement(next), one.payee())
-                .send(channels, moment, partition(payment));
-    }
-
-    private void transfer(Movement movement, TransferOrder.Party from, TransferOrder.Party to, String description) {
-        order(movement, from, to).send(channels, moment, description, labels());
-    }
-
-    private Labels labels() {
-        return Labels.of("reservation_id", id.reservationId());
-    }
-
-    private TransferOrder order(Movement movement, TransferOrder.Party from, TransferOrder.Party to) {
-        return new TransferOrder(
-                PaymentUpdate.OF_WALLET,
-                OrderSubjects.subject(id, movement.payment()),
-                movement.progress().reference(),
-                id.tenant(),
-                whereabouts.present(id.tenant(), from),
-                whereabouts.present(id.tenant(), to),
-                movement.amount(),
-                hotel.money().currency());
-    }
-
-    private static String dates(Stay stay) {
-        return stay.checkIn() + " to " + stay.checkOut();
-    }
-
-    private PaymentOrder.Back back(Movement payment) {
-        return new PaymentOrder.Back(PaymentUpdate.OF_CARD, OrderSubjects.subject(id, payment.number()));
-    }
-
-    private PaymentOrder.Id card(Movement payment) {
-        return new PaymentOrder.Id(id.tenant(), payment.progress().reference());
-    }
-
-    private int partition(Movement payment) {
-        return whereabouts.of(id.tenant(), payment.party());
+        new PaymentOrder.Settlement(orders.back(payment), orders.card(payment), granted, id.movement(next), one.payee())
+                .send(channels, moment, orders.partition(payment));
     }
 }

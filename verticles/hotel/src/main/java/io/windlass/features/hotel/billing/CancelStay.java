@@ -35,8 +35,8 @@ public record CancelStay(Reservation.Id reservation, String user, boolean isByHo
         LocalDate firstOpen =
                 bill.firstOpen(state.rules().firstOpen(state.hotel(reservation), now, moment.timeNanos()));
         long byPolicy = bill.isConfirmed() ? state.rules().refundable(bill, firstOpen, today) : bill.total();
-        long credit = isByHotel ? bill.total() : isCancelled ? bill.credit() : byPolicy;
-        if (!isDryRun && (!isCancelled || credit > bill.credit() || bill.has(Tender::isStuck))) {
+        long credit = isByHotel ? bill.total() : isCancelled ? bill.forgiven() : byPolicy;
+        if (!isDryRun && (!isCancelled || credit > bill.forgiven() || bill.has(Tender::isStuck))) {
             return Outcome.logged(new BillEvent.StayCancelled(this, credit, firstOpen));
         }
         return Outcome.answered(new Answer.Accepted(

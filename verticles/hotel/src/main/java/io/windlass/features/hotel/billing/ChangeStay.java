@@ -7,7 +7,6 @@ import io.windlass.features.hotel.rules.OwnPrice;
 import io.windlass.features.hotel.rules.Rebooking;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Booking;
-import io.windlass.features.hotel.state.Charges;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -72,16 +71,17 @@ public record ChangeStay(ChangeReservation change, Optional<OwnPrice> byHotel)
         }
         Amendment next = Amendment.of(state, now, rebooking, state.rules(), byHotel.isPresent());
         long total = next.charges().total(state.rules().taxAmounts(bill, next.charges()));
-        long difference = total - bill.total();
+        long difference = bill.difference(total);
+        long rise = bill.rise(total);
         Optional<Movement> payment = Optional.of(
-                        change.order(bill.movements(), difference, new Movement.Cause(fingerprint(), total), moment))
-                .filter(any -> bill.isConfirmed() && difference > 0);
-        if (next.charges().lines().size() > Charges.LINES_MAX || (payment.isPresent() && bill.isFull())) {
+                        change.order(bill.movements(), rise, new Movement.Cause(fingerprint(), total), moment))
+                .filter(any -> bill.isConfirmed() && rise > 0);
+        if (!next.fits(bill, total)) {
             return Outcome.refused(HotelRejection.TOO_MANY_CHANGES);
         }
         return change.asked()
                 .unexpected(state.money(now.id()), total)
-                .or(() -> payment.flatMap(any -> change.unpayable(state, difference, moment)))
+                .or(() -> payment.flatMap(any -> change.unpayable(state, rise, moment)))
                 .<Outcome<Hotels>>map(Outcome::answered)
                 .orElseGet(() -> Outcome.logged(
                         payment.isPresent()

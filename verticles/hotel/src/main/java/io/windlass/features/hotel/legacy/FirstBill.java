@@ -51,7 +51,10 @@ record FirstBill(Reservation now, Folio folio, Aftermath aftermath) {
                 folio.schedule(),
                 taxAmounts,
                 Optional.empty(),
-                0);
+                0,
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     /** A cancellation without a refund does not tell whether the stay was paid. A card's statement will. */

@@ -11,6 +11,7 @@ import io.windlass.features.hotel.state.Tender;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The rules of stays up to 0.4.0. */
@@ -99,14 +100,17 @@ final class ReleasedStayRules extends StayRules {
                 bill.refunds(),
                 bill.movements(),
                 bill.isConfirmed(),
-                bill.goodwill(),
+                bill.writtenOff(),
                 bill.recovered(),
                 bill.pending(),
                 bill.successor(),
                 bill.annulment(),
                 work,
                 taxAmounts,
-                bill.commission(),
-                0);
+                bill.fee(),
+                0,
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 }

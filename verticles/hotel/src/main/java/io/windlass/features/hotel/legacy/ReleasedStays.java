@@ -13,6 +13,7 @@ import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.BillView;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Charges;
+import io.windlass.features.hotel.state.Credit;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDivision;
 import io.windlass.features.hotel.state.HotelHolders;
@@ -24,6 +25,7 @@ import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.OlderStays;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.StayFee;
 import io.windlass.features.hotel.state.StayRules;
 import io.windlass.features.hotel.state.StayWebhook;
 import io.windlass.features.hotel.state.Tender;
@@ -57,6 +59,7 @@ public final class ReleasedStays implements OlderStays {
             .computing(DraftedWithTaxes.class, ReleasedStays::draft);
 
     private static final BillView NO_BILL = new BillView(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -158,6 +161,42 @@ public final class ReleasedStays implements OlderStays {
                         charges,
                         stored.schedule(),
                         ReleasedStayRules.ONLY.taxAmounts(stored.taxes(), charges.price(), charges.roomNights()));
+    }
+
+    /**
+     * Up to format 5, one sum had the waived debts and the refunds made elsewhere. A stay whose payments have all
+     * arrived and stayed had no debt, so its sum is a credit. Any other keeps it as a write-off, which has the older
+     * rule.
+     */
+    @Override
+    public Bill withCredits(Bill stored) {
+        if (stored.firstOwned().isPresent() || !state.rulebook().writes(Bill.FORMAT)) {
+            return stored;
+        }
+
+        long sum = stored.waived();
+        boolean isRefund = sum > 0
+                && sum == stored.writtenOff()
+                && sum <= stored.sum(Tender::refunded)
+                && !stored.has(one -> one.standing().lost() > 0
+                        || (one.payment().isByCard() && one.payment().state() != Movement.State.SUCCEEDED));
+        Credit credit = new Credit(
+                "refund-1", Credit.Kind.REFUND, sum, "", stored.annulment().isPresent(), false);
+        return stored.with(
+                isRefund ? List.of(credit) : List.of(),
+                isRefund ? 0 : stored.writtenOff(),
+                Optional.of(stored.movements()));
+    }
+
+    @Override
+    public Optional<StayFee> ordering(StayFee fee, long amount) {
+        return Optional.of(new StayFee(fee.rates(), fee.paid(), amount, fee.transfers() + 1, false))
+                .filter(any -> amount != 0 && fee.ordered() == 0 && !fee.isRefused());
+    }
+
+    @Override
+    public StayFee answered(StayFee fee, boolean isMade) {
+        return new StayFee(fee.rates(), fee.paid() + (isMade ? fee.ordered() : 0), 0, fee.transfers(), !isMade);
     }
 
     @Override

@@ -15,7 +15,7 @@ public record OwnPrice(
                 type = AmountType.class)
         Optional<String> rate,
 
-        @Property("By the hotel: whether rooms move to a dearer type at their old price.")
+        @Property("By the hotel: whether rooms move to another type at their old price.")
         Optional<Boolean> freeUpgrade) {
     public static final OwnPrice NONE = new OwnPrice(Optional.empty(), Optional.empty());
 
@@ -28,6 +28,6 @@ public record OwnPrice(
     /** The minor units for a room that costs {@code usual} after the change, and was sold for {@code sold}. */
     public long of(long usual, long sold, Denomination money) {
         return rate.map(text -> money.units("rate", text).orElseThrow())
-                .orElse(freeUpgrade.orElse(false) ? Math.min(usual, sold) : usual);
+                .orElse(freeUpgrade.orElse(false) ? sold : usual);
     }
 }

@@ -94,11 +94,6 @@ public final class Rebooking {
         return price.of(usual, sold, hotel.money());
     }
 
-    /** The price of a night in a new booking. */
-    public long offered(LocalDate date) {
-        return forThisGuest(state.offer(hotel, type.orElseThrow(), date)).price();
-    }
-
     /** The reason why the change is not possible. The other methods need it to be empty. */
     public Optional<Answer> refusal() {
         return price.refusal(hotel.money())

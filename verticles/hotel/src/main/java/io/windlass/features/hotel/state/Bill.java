@@ -24,13 +24,15 @@ import java.util.function.ToLongFunction;
  * @param refunds the newest refunds, for readers: the sums are those of {@code tenders}
  * @param movements the number of the next payment or refund
  * @param isConfirmed whether it was ever paid, or a bank debit has begun; the policy binds from then on
- * @param goodwill the part of the balance that nobody has to pay: waived debts, and refunds made elsewhere
+ * @param writtenOff the debt that the hotel has waived; it shrinks with that debt, and is never refunded
  * @param recovered the part that the refunds of changes and cancellations have made, which a restore has lost; it is
  *     due until they are repeated
  * @param successor the account that pays once the checkout page is closed
  * @param taxAmounts the amount of each tax; {@link Hotels#bill} adds those that format 4 has not stored
- * @param commission empty for a stay that was sold before format 5
+ * @param fee empty for a stay that was sold before format 5
  * @param stuckSinceNanos the time since which it {@link #isStuck}; 0 if it is not, and in format 4
+ * @param firstOwned the number of the first payment whose transfer stores its owner; empty before format 6
+ * @param cashAccounts the external accounts that have paid; their refunds wait for the desk
  */
 public record Bill(
         Reservation.Id id,
@@ -41,15 +43,21 @@ public record Bill(
         @Property(max = TENDERS_MAX) List<Movement> refunds,
         int movements,
         boolean isConfirmed,
-        long goodwill,
+        long writtenOff,
         long recovered,
         Optional<Proposal> pending,
         Optional<TransferOrder.Party> successor,
         Optional<Annulment> annulment,
         Folio.Schedule schedule,
         @Since(5) List<Long> taxAmounts,
-        @Since(5) Optional<Commission> commission,
-        @Since(5) long stuckSinceNanos) {
+        @Since(5) Optional<StayFee> fee,
+        @Since(5) long stuckSinceNanos,
+        @Since(6) @Property(max = Credit.COUNT_MAX) List<Credit> credits,
+        @Since(6) Optional<Integer> firstOwned,
+        @Since(6) List<String> cashAccounts) {
+    /** The format that has credits. */
+    public static final int FORMAT = 6;
+
     public static final int TENDERS_MAX = 50;
 
     /** The pauses between the attempts at a transfer that the wallet refuses. */
@@ -92,8 +100,11 @@ public record Bill(
                 Optional.empty(),
                 Folio.Schedule.NONE,
                 rules.taxAmounts(taxes, charges.price(), charges.roomNights()),
-                Optional.of(Commission.NONE),
-                0);
+                Optional.of(StayFee.NONE),
+                0,
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     public long total() {
@@ -104,64 +115,99 @@ public record Bill(
         return Tax.lines(taxes, charges.price(), taxAmounts, money);
     }
 
-    public long credit() {
+    /** The part of the total that the cancellation forgives. */
+    public long forgiven() {
         return annulment.map(Annulment::credit).orElse(0L);
     }
 
-    /** Charges less payments, plus refunds and chargebacks; negative while the guest is owed money. */
-    public long balance() {
-        return unpaid() - sum(Tender::owed);
+    /**
+     * The price that is left of {@code total} after the credits, and after a cancellation that forgives {@code
+     * forgiven}.
+     */
+    private long net(long total, long forgiven) {
+        long early = credits.stream()
+                .filter(one -> !one.isLate())
+                .mapToLong(Credit::value)
+                .sum();
+        long late =
+                credits.stream().filter(Credit::isLate).mapToLong(Credit::value).sum();
+        return credits.isEmpty() ? total - forgiven : Math.max(0, total - Math.max(forgiven, early) - late);
     }
 
-    /** The balance once all granted refunds have arrived. */
+    /** The sum of its lines before a write-off. */
+    public long net() {
+        return net(total(), forgiven());
+    }
+
+    /** The amount that the guest pays for a change to the total {@code next}. */
+    public long rise(long next) {
+        return net(next, forgiven()) - net();
+    }
+
+    /** The fall of the total to {@code next}, negative; or the part of its rise that no credit covers. */
+    public long difference(long next) {
+        return next > total() ? rise(next) : next - total();
+    }
+
+    /** The lines less the payments, plus refunds and chargebacks; negative while the guest is owed money. */
+    public long balance() {
+        return unpaid() - waived() - sum(Tender::owed);
+    }
+
+    /** The lines less the money that the hotel keeps once all granted refunds have arrived. */
     public long unpaid() {
-        return total() - credit() - sum(Tender::kept);
+        return net() - sum(Tender::kept);
     }
 
     /** The amount that the guest has to pay. */
     public long due() {
-        return Math.max(0, unpaid() - goodwill);
+        return Math.max(0, unpaid() - writtenOff);
     }
 
-    /** The goodwill that a lower price has not used up. A chargeback would count first, so a dispute keeps it all. */
-    public long standingGoodwill() {
-        return has(one -> one.payment().state() == State.DISPUTED)
-                ? goodwill
-                : Math.min(goodwill, Math.max(0, unpaid()));
+    /** The part of the write-off that covers a debt. */
+    public long waived() {
+        return Math.min(writtenOff, Math.max(0, unpaid()));
     }
 
-    /** All refunds that are made or owed, and that of running debits, if {@code more} were forgiven. */
-    public long refunded(long more) {
+    /** The write-off that is kept. A chargeback would count first, so a dispute keeps it all. */
+    public long standingWriteOff() {
+        return has(one -> one.payment().state() == State.DISPUTED) ? writtenOff : waived();
+    }
 
-        return sum(Tender::refunded) + Math.max(0, more + debits() - unpaid());
+    /** All refunds that are made or owed, and that of running debits. */
+    public long refunded() {
+        return refunded(forgiven());
+    }
+
+    private long refunded(long forgiven) {
+        return sum(Tender::refunded) + Math.max(0, debits() + sum(Tender::kept) - net(total(), forgiven));
     }
 
     /** The part of a fall to the total {@code next} that the guest has not paid, or has got back already. */
     public long notRefunded(long next) {
-        return isConfirmed ? Math.max(0, Math.min(total() - next, unpaid() - debits())) : 0;
+        long fall = total() - next;
+        return isConfirmed ? Math.max(0, Math.min(fall, unpaid() + rise(next) + fall - debits())) : 0;
     }
 
     private long debits() {
         return sum(one -> one.isDebiting() ? one.payment().amount() : 0);
     }
 
-    /** Whether money is due and not on its way: a refund, the commission, or a part of a confirmed stay. */
+    /** Whether money is due and not on its way: a refund, the fee, or a part of a confirmed stay. */
     public boolean isStuck() {
         return has(Tender::isStuck) || isRetried() || (isConfirmed && due() > debits());
     }
 
     /** Whether the wallet has refused a transfer that the node repeats. */
     public boolean isRetried() {
-        return has(Tender::isRetried)
-                || commission.filter(Commission::isRefused).isPresent();
+        return has(one -> one.isRetried() && !cashAccounts.contains(one.payee().accountId()))
+                || fee.filter(StayFee::isRefused).isPresent();
     }
 
     /** The refund of a cancellation that forgives {@code credit} in all. */
     public long refund(long credit) {
         return Math.max(
-                0,
-                refunded(credit - credit())
-                        - annulment.map(Annulment::otherRefunds).orElse(refunded(0) - recovered));
+                0, refunded(credit) - annulment.map(Annulment::otherRefunds).orElse(refunded() - recovered));
     }
 
     /** The worst state of its refunds. */
@@ -169,7 +215,7 @@ public record Bill(
         if (has(Tender::isStuck)) {
             return has(one -> one.isStuck() && one.payment().isByCard()) ? RefundStatus.FAILED : RefundStatus.OPEN;
         }
-        boolean isPending = refunded(0) > sum(one -> one.standing().returned())
+        boolean isPending = refunded() > sum(one -> one.standing().returned())
                 || refunds.stream().anyMatch(one -> one.state() == State.PENDING);
         return isPending ? RefundStatus.PENDING : RefundStatus.SUCCEEDED;
     }
@@ -184,6 +230,32 @@ public record Bill(
     public int held(Night.Id night) {
         return Math.max(
                 charges.held(night), pending.map(one -> one.charges.held(night)).orElse(0));
+    }
+
+    /**
+     * The work that its money calls for. Card money is not released while it includes a refund that payments have not
+     * set aside.
+     */
+    public Folio.Schedule nextWork(Reservation now, long retryNanos, boolean isReleased) {
+        boolean isHeld = isReleased
+                || !has(Tender::isEarned)
+                || has(one -> one.isEarned() && one.owed() > one.standing().owed());
+        return new Folio.Schedule(
+                isRetried() ? retryNanos : Retry.NEVER,
+                isHeld ? Retry.NEVER : asPaid(now).endNanos(),
+                isReleased,
+                isStuck());
+    }
+
+    /** The status that its money gives a reservation. Those after PAID do not depend on money. */
+    public Status status(Status last) {
+        if (last.compareTo(Status.PAID) > 0) {
+            return last;
+        }
+        if (isConfirmed) {
+            return due() == 0 ? Status.PAID : Status.PENDING;
+        }
+        return has(Tender::isOpen) ? Status.PENDING : Status.DRAFT;
     }
 
     /** The reservation with the status PAID if it is confirmed and only lacks money. */
@@ -223,11 +295,36 @@ public record Bill(
         return dueNanos() == Retry.NEVER
                 && !schedule.isStuck()
                 && !has(one -> one.isOpen() || one.isAsked())
-                && commission.filter(one -> one.ordered() != 0).isEmpty();
+                && fee.filter(one -> one.ordered() != 0).isEmpty();
     }
 
     /** The first night that can change. Nobody has slept in the rooms of a draft. */
     public LocalDate firstOpen(LocalDate today) {
         return isConfirmed ? today : LocalDate.EPOCH;
+    }
+
+    /** A copy with other credits. */
+    public Bill with(List<Credit> lines, long otherWriteOff, Optional<Integer> owned) {
+        return new Bill(
+                id,
+                user,
+                taxes,
+                charges,
+                tenders,
+                refunds,
+                movements,
+                isConfirmed,
+                otherWriteOff,
+                recovered,
+                pending,
+                successor,
+                annulment,
+                schedule,
+                taxAmounts,
+                fee,
+                stuckSinceNanos,
+                lines,
+                owned,
+                cashAccounts);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The members of a {@link Booking} that its {@link Bill} adds. */
 public record BillView(
         @Property(
-                value = "Charges less payments plus refunds; negative if the guest is owed money.",
+                value = "Charges less credits and payments, plus refunds; negative if the guest is owed money.",
                 example = "0.00",
                 omitted = true)
         Optional<String> balance,
@@ -54,7 +54,10 @@ public record BillView(
 
         @Since(5)
         @Property(value = "The stuck money: refund, commission or payment.", example = "refund", omitted = true)
-        Optional<String> overdue) {
+        Optional<String> overdue,
+
+        @Since(6) @Property(value = "The credits that lower the total.", max = Credit.COUNT_MAX, omitted = true)
+        Optional<List<Credit.Shown>> credits) {
 
     /** A line of a stay. */
     public record SoldNight(
@@ -82,7 +85,9 @@ public record BillView(
                         .filter(any -> hasLines),
                 Optional.of(bill.stuckSinceNanos()).filter(nanos -> nanos != 0),
                 Optional.of(bill.has(Tender::isStuck) ? "refund" : bill.isRetried() ? "commission" : "payment")
-                        .filter(any -> bill.stuckSinceNanos() != 0));
+                        .filter(any -> bill.stuckSinceNanos() != 0),
+                Optional.of(bill.credits().stream().map(one -> one.shown(money)).toList())
+                        .filter(all -> hasLines && !all.isEmpty()));
     }
 
     /** The state of its charges by card; an open dispute goes before a chargeback. */

@@ -89,8 +89,8 @@ public record Booking(
                 Optional.of(one.transactionId()).filter(any -> one.money().attempts() > 0 && !one.isOnline()),
                 Optional.of(one.id().transaction(one.money().online().attempt()))
                         .filter(any -> one.isOnline()),
-                bill.annulment().map(any -> money.format(bill.refund(bill.credit()))),
-                Optional.of(bill.refundStatus()).filter(any -> bill.refunded(0) > 0),
+                bill.annulment().map(any -> money.format(bill.refund(bill.forgiven()))),
+                Optional.of(bill.refundStatus()).filter(any -> bill.refunded() > 0),
                 BillView.chargeStatus(bill),
                 bill.taxLines(money),
                 Optional.of(all.subList(isBrief ? Math.max(0, all.size() - BRIEF_MOVEMENTS) : 0, all.size())),

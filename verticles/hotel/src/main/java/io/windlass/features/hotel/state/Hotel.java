@@ -33,7 +33,7 @@ public record Hotel(
     static final RecordTable<Id, Hotel> ROWS = RecordTable.of("hotels", Id.class, Hotel.class);
 
     /** The prefix of its account id. */
-    private static final String ACCOUNT = "hotel:";
+    public static final String ACCOUNT = "hotel:";
 
     /** Names a hotel. */
     public record Id(

@@ -3,6 +3,7 @@ package io.windlass.features.hotel.state;
 import io.windlass.features.hotel.state.HotelDivision.Departed;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
@@ -84,6 +85,7 @@ public final class Hotels implements ChannelState, ArchiveState, ComputingState 
     public final GuestIndex byTenant;
     public final Agenda agenda;
     public final Whereabouts whereabouts;
+    public final Receivers accounts;
     final Records<Integer, Departed> departed;
 
     private final GroupIndex<RoomType> typesByNumber;
@@ -104,6 +106,7 @@ public final class Hotels implements ChannelState, ArchiveState, ComputingState 
         this.rulebook = archive.rulebook(released);
         this.settings = settings;
         this.whereabouts = new Whereabouts(tables);
+        this.accounts = new Receivers(tables);
         this.departed = Departed.ROWS.in(source);
         this.hotels = Hotel.ROWS.in(source);
         this.names = hotels.namedBy(row -> row.id().tenant(), row -> row.id().hotelId());
@@ -256,7 +259,7 @@ public final class Hotels implements ChannelState, ArchiveState, ComputingState 
 
     /** The stored bill of a reservation, or the one that its other rows stand for. */
     public Bill bill(Reservation one) {
-        return bills.find(one.id()).map(older::withTaxAmounts).orElseGet(() -> older.bill(one));
+        return older.withCredits(bills.find(one.id()).map(older::withTaxAmounts).orElseGet(() -> older.bill(one)));
     }
 
     /** The date at a reservation's hotel. For decisions and questions only. */

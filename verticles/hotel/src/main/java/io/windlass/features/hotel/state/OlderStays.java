@@ -24,6 +24,17 @@ public interface OlderStays {
     /** A stored bill with the tax amounts of its release, if it has none. */
     Bill withTaxAmounts(Bill stored);
 
+    /** A bill as format 6 has it, unless the present decision writes an older one. */
+    Bill withCredits(Bill stored);
+
+    /**
+     * A fee after a transfer of {@code amount} that format 5 orders; empty while the last one is open or was refused.
+     */
+    Optional<StayFee> ordering(StayFee fee, long amount);
+
+    /** A fee after the wallet's answer to such a transfer. */
+    StayFee answered(StayFee fee, boolean isMade);
+
     /** The document of a reservation without a bill. */
     Booking booking(Reservation one);
 

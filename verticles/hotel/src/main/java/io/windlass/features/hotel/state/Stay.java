@@ -78,4 +78,8 @@ public record Stay(
                 : Optional.of(
                         new Malformed(INVALID, field, field + " must be 1 to " + nightsMax + " days after " + start));
     }
+
+    public Stay with(Guest other) {
+        return new Stay(hotelId, roomType, checkIn, checkOut, rooms, other);
+    }
 }

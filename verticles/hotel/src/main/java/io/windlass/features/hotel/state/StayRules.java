@@ -62,7 +62,7 @@ public class StayRules {
         return amount / PERCENT * percent + amount % PERCENT * percent / PERCENT;
     }
 
-    /** Whether a change of dates gives a line the deadlines of a new booking, and its price if that is lower. */
+    /** Whether a change of dates gives a line the deadlines of a new booking. */
     public boolean isBookedAnew(Charges.Policy policy, LocalDate today) {
         return policy.refundPercent(today) == PERCENT;
     }

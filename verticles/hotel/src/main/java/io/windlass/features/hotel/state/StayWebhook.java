@@ -26,7 +26,8 @@ public record StayWebhook(
         String event,
         Retry retry,
         @Since(4) Optional<Snapshot> snapshot,
-        @Since(5) List<Long> taxAmounts)
+        @Since(5) List<Long> taxAmounts,
+        @Since(6) @Property(max = Credit.COUNT_MAX) List<Credit> credits)
         implements WebhookOutbox.Pending<StayWebhook> {
     static final RecordTable<Long, StayWebhook> ROWS =
             RecordTable.of("reservation-tidings", Long.class, StayWebhook.class);
@@ -44,7 +45,7 @@ public record StayWebhook(
             @Property(max = Bill.TENDERS_MAX) List<Movement> refunds,
             int movements,
             boolean isConfirmed,
-            long goodwill,
+            long writtenOff,
             long recovered,
             Optional<Bill.Proposal> pending,
             Optional<TransferOrder.Party> successor,
@@ -60,7 +61,7 @@ public record StayWebhook(
                     bill.refunds(),
                     bill.movements(),
                     bill.isConfirmed(),
-                    bill.goodwill(),
+                    bill.writtenOff(),
                     bill.recovered(),
                     bill.pending(),
                     bill.successor(),
@@ -68,7 +69,7 @@ public record StayWebhook(
                     bill.schedule());
         }
 
-        Bill with(List<Long> taxAmounts) {
+        Bill with(List<Long> taxAmounts, List<Credit> credits) {
             return new Bill(
                     id,
                     user,
@@ -78,7 +79,7 @@ public record StayWebhook(
                     refunds,
                     movements,
                     isConfirmed,
-                    goodwill,
+                    writtenOff,
                     recovered,
                     pending,
                     successor,
@@ -86,7 +87,10 @@ public record StayWebhook(
                     schedule,
                     taxAmounts,
                     Optional.empty(),
-                    0);
+                    0,
+                    credits,
+                    Optional.empty(),
+                    List.of());
         }
     }
 
@@ -109,7 +113,8 @@ public record StayWebhook(
                 event,
                 Retry.now(moment.timeNanos()),
                 bill.map(stored -> new Snapshot(one, BillCopy.of(stored))),
-                bill.map(Bill::taxAmounts).orElse(List.of()));
+                bill.map(Bill::taxAmounts).orElse(List.of()),
+                bill.map(Bill::credits).orElse(List.of()));
     }
 
     /** The webhook. One that format 3 has queued has the reservation as it is committed. */
@@ -120,7 +125,7 @@ public record StayWebhook(
     private Document booking(Hotels committed) {
         return snapshot.map(then -> Booking.of(
                         then.reservation,
-                        committed.older.withTaxAmounts(then.bill.with(taxAmounts)),
+                        committed.older.withTaxAmounts(then.bill.with(taxAmounts, credits)),
                         committed.money(reservation),
                         true))
                 .orElseGet(() -> committed.older.announced(reservation));
@@ -141,6 +146,6 @@ public record StayWebhook(
 
     @Override
     public StayWebhook with(Retry next) {
-        return new StayWebhook(sequence, reservation, event, next, snapshot, taxAmounts);
+        return new StayWebhook(sequence, reservation, event, next, snapshot, taxAmounts, credits);
     }
 }

@@ -75,6 +75,11 @@ public record Tender(
         return new Tender(payment, standing, more == 0 ? granted : standing.gone() + owed() + more, to, true, isAsked);
     }
 
+    /** A copy whose refund waits for the desk. */
+    public Tender waiting() {
+        return new Tender(payment, standing, granted, payee, false, isAsked);
+    }
+
     public Tender revoking(long amount) {
         return new Tender(payment, standing, granted - amount, payee, isDue, isAsked);
     }

@@ -117,7 +117,7 @@ public final class Redecision {
         }
     }
 
-    /** The released rules decide the events that lack results. A plain event may stem from either rules. */
+    /** The released rules decide the events that lack results. Other events may stem from any later format. */
     private static <S> Outcome<S> outcome(
             EventCodec.Found<S> found, Command<S> command, List<EventCodec.Found<?>> behind, Moment moment) {
         Feature<S> feature = found.hosted().feature();
@@ -128,7 +128,12 @@ public final class Redecision {
                 return released;
             }
         }
-        return feature.decide(command, state, moment);
+        Outcome<S> today = feature.decide(command, state, moment);
+        if (feature instanceof ComputingFeature && matching(today, behind) == 0) {
+            Outcome<S> older = ComputingFeature.decide(feature, EventWithResults.FORMAT, command, state, moment);
+            return matching(older, behind) > 0 ? older : today;
+        }
+        return today;
     }
 
     private static <S> Difference difference(Outcome<S> outcome, List<EventCodec.Found<?>> logged, Moment first) {
@@ -139,7 +144,7 @@ public final class Redecision {
             return new Difference(first, words(logged.get(0).event()), now);
         }
         int at = IntStream.range(0, Math.min(logged.size(), again.events().size()))
-                .filter(i -> !logged.get(i).event().isSameFact(again.events().get(i)))
+                .filter(i -> !isSame(logged.get(i), again.events().get(i)))
                 .findFirst()
                 .orElse(0);
         Event<?> then = logged.get(at).event();
@@ -169,12 +174,15 @@ public final class Redecision {
         }
         for (List<Event<S>> events : List.of(again.events(), again.fallback())) {
             if (events.size() <= logged.size()
-                    && IntStream.range(0, events.size())
-                            .allMatch(i -> logged.get(i).event().isSameFact(events.get(i)))) {
+                    && IntStream.range(0, events.size()).allMatch(i -> isSame(logged.get(i), events.get(i)))) {
                 return events.size();
             }
         }
         return 0;
+    }
+
+    private static boolean isSame(EventCodec.Found<?> logged, Event<?> again) {
+        return logged.event().isSameFact(again.foreign().orElse(again));
     }
 
     private static String words(Event<?> event) {

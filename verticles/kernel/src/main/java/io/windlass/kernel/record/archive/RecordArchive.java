@@ -70,7 +70,7 @@ public final class RecordArchive {
     }
 
     /** The source from which the feature must take all its other tables. */
-    public TableSource tables() {
+    public Rehearsal tables() {
         return tables;
     }
 

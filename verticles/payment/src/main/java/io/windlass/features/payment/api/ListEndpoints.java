@@ -10,7 +10,6 @@ import io.windlass.features.payment.queries.PaymentVolume;
 import io.windlass.features.payment.refunds.ListRefunds;
 import io.windlass.features.payment.reports.ListProviderEntries;
 import io.windlass.features.payment.sellers.ListSellers;
-import io.windlass.features.payment.sellers.SellerStatement;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.ListSearch;
@@ -35,12 +34,7 @@ final class ListEndpoints {
                     ListDisputes.class,
                     ListDisputes.DisputeList.class),
             walks(724, "/v1/payouts", "Lists payouts, newest first", ListPayouts.class, ListPayouts.PayoutList.class),
-            walks(
-                    725,
-                    "/v1/sellers/{seller_id}/statement",
-                    "Lists the orders that make up a seller's balance",
-                    SellerStatement.class,
-                    SellerStatement.OrderLines.class),
+            StatementAccounts.ENDPOINT,
             walks(
                     737,
                     "/v1/psp/entries",

@@ -1,6 +1,7 @@
 package io.windlass.features.payment.api;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.payment.api.SellerBalances.SellerDebt;
 import io.windlass.features.payment.provider.OptionalText;
 import io.windlass.features.payment.queries.Home;
 import io.windlass.features.payment.state.Debts;
@@ -74,12 +75,15 @@ public record ListStuck(
             @Since(4) @Property("Sellers whose scheduled payout is refused.")
             List<StuckSchedule> schedules,
 
-            @Since(5) @Property("Sellers whose payable balance is negative.")
+            @Since(5) @Property("Sellers whose payable balance or hotel account is negative.")
             List<SellerDebt> sellers,
 
             @Since(5)
             @Property(value = "Hotel stays with overdue money; missing if hotels cannot be read.", omitted = true)
-            Optional<List<StuckStay>> reservations)
+            Optional<List<StuckStay>> reservations,
+
+            @Since(6) @Property("Payable live money at an account of the provider that the tenant has left.")
+            List<SellerDebt> stranded)
             implements RecordDocument {}
 
     /** A payment with money that is owed or unassigned. */
@@ -101,27 +105,6 @@ public record ListStuck(
                             isUnassigned ? "unassigned" : "owed",
                             Math.max(payment.createdAtNanos(), standing.notes().sinceNanos())),
                     OptionalText.of(standing.notes().cause()));
-        }
-    }
-
-    /** The debt of a seller. */
-    public record SellerDebt(
-            Seller.Id id,
-
-            @Property(value = "The amount.", example = "10.00")
-            String amount,
-
-            @Property(value = "The currency.", example = "USD")
-            String currency,
-
-            @Property(value = "Its start, unless that was before format 5.", example = "2027-01-01T09:00:00.000000000Z")
-            Optional<Long> dueSinceNanos) {
-        static SellerDebt of(Seller seller) {
-            return new SellerDebt(
-                    seller.id(),
-                    seller.money().format(-seller.payable()),
-                    seller.money().code(),
-                    Optional.of(seller.debtSinceNanos()).filter(nanos -> nanos != 0));
         }
     }
 
@@ -275,7 +258,11 @@ public record ListStuck(
 
     private Finding<Payments> page(Payments committed, Deadlines now, StuckStay.Page stays) {
         StuckRows rows = committed.stuck;
-        Optional<String> last = Stream.of(rows.pageEnd(tenant, cursor, limit), stays.end())
+        List<SellerDebt> debtors = SellerBalances.debts(committed, tenant, cursor);
+        List<SellerDebt> stranded = SellerBalances.stranded(committed, tenant, cursor, limit + 1);
+        Stream<String> sellerIds = Stream.concat(debtors.stream(), stranded.stream())
+                .map(one -> one.id().sellerId());
+        Optional<String> last = Stream.of(rows.pageEnd(tenant, cursor, limit, sellerIds), stays.end())
                 .flatMap(Optional::stream)
                 .min(String::compareTo);
         Stream<Payment> overdue =
@@ -308,8 +295,10 @@ public record ListStuck(
                 last,
                 debts,
                 schedules,
-                rows.debtors.between(tenant, cursor, last).map(SellerDebt::of).toList(),
-                stays.upTo(last))));
+                Stream.concat(debtors.stream().filter(one -> one.isIn(cursor, last)), stays.overdrawn(tenant, last))
+                        .toList(),
+                stays.upTo(last),
+                stranded.stream().filter(one -> one.isIn(cursor, last)).toList())));
     }
 
     private List<StuckRefund> refunds(Payments committed, Optional<String> last, Deadlines now) {

@@ -200,6 +200,22 @@ final class NewRequests {
         }
     }
 
+    /** A request to cancel a payout. */
+    record Cancellation(
+            Payout.Id id,
+
+            @Property(
+                    value = "With a reason, a manual payout that is paid counts as returned.",
+                    example = "wrong IBAN",
+                    min = 1,
+                    max = 200)
+            Optional<String> reason) {
+        PayoutCommand command() {
+            return reason.<PayoutCommand>map(text -> new PayoutCommand.ReturnPayout(id, text))
+                    .orElse(new PayoutCommand.CancelPayout(id));
+        }
+    }
+
     /** Whether a request has a member, if only as {@code null}. */
     private static boolean names(RecordRequest<?> form, Request request, String name) {
         return form.fields().stream()

@@ -9,7 +9,6 @@ import static io.windlass.kernel.record.RecordEndpoint.post;
 import io.windlass.features.payment.charges.ShopCommand;
 import io.windlass.features.payment.charges.ShopEvent;
 import io.windlass.features.payment.modes.ModeCommand;
-import io.windlass.features.payment.payouts.PayoutCommand;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.queries.Home;
@@ -39,6 +38,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +72,17 @@ public final class PaymentEndpoints {
                     .submits(RefundCommand.EndDebt.class, Payment.Shown.class),
             post(754, PAYMENT + "/end-delay", OPERATE, "Makes a delayed order payable now")
                     .submits(ShopCommand.EndDelay.class, Payment.Shown.class),
-            post(751, PAYOUTS + "/{payout_id}/cancel", OPERATE, "Cancels a payout that waits")
-                    .submits(PayoutCommand.CancelPayout.class, Payout.Shown.class),
+            post(
+                            751,
+                            PAYOUTS + "/{payout_id}/cancel",
+                            OPERATE,
+                            "Cancels a payout that waits, or marks a manual one as returned")
+                    .submits(
+                            NewRequests.Cancellation.class,
+                            Payout.Shown.class,
+                            (made, request) -> Read.<Command<Payments>>good(made.command())),
+            CONDITIONS.guard(post(755, SELLER + "/terms", OPERATE, "Keeps a seller on the terms of 0.4.0, or ends that")
+                    .submits(SellerCommand.SetTerms.class, Seller.Shown.class)),
             CONDITIONS.guard(post(739, SELLER + "/schedule", OPERATE, "Sets the schedule of a seller's payouts")
                     .submits(SellerCommand.SchedulePayouts.class, Seller.Shown.class)),
             get(708, PAYMENTS + "/stuck", READ, "Lists the stuck payments, refunds, payouts and transfers")

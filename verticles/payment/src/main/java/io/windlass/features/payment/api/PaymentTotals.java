@@ -8,11 +8,17 @@ import java.util.Map;
 /** The counts of the rows that need an operator, over all tenants of a partition. */
 public final class PaymentTotals {
 
+    private static final long RECOUNT_NANOS = 60_000_000_000L;
+
     private PaymentTotals() {}
 
     /** The counts by the kinds of {@link ListStuck}, and those of the open {@code entries} and {@code disputes}. */
     public static Map<String, Long> of(Payments committed, Deadlines deadlines) {
         StuckRows rows = committed.stuck;
+        if (committed.sellers.count() > 0) {
+            // A transfer that makes a debtor changes no row of payments.
+            deadlines.isDue(deadlines.nowNanos() + RECOUNT_NANOS);
+        }
         return Map.of(
                 "payments",
                 rows.payments.count()
@@ -34,7 +40,7 @@ public final class PaymentTotals {
                 "schedules",
                 rows.schedules.count(),
                 "sellers",
-                rows.debtors.count(),
+                rows.debtors.of(any -> true).count(),
                 "entries",
                 committed.entries.openCount(),
                 "reconciliations",

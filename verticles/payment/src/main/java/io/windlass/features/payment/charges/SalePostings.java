@@ -63,7 +63,7 @@ public class SalePostings {
                 Status.SUCCEEDED, moment.timeNanos(), how, payment.retry().done()));
         Accounts accounts = accounts();
         for (Order order : payment.orders()) {
-            state.books.credit(accounts, order.sellerId(), order.amount(), 0, 0);
+            state.older.count(accounts, order.sellerId(), order.amount(), 0, moment);
             entry(accounts, Purpose.of("charge", payment), order)
                     .move(provider(), Ledger.PENDING + order.sellerId(), order.amount());
         }
@@ -105,7 +105,7 @@ public class SalePostings {
             return;
         }
 
-        if (days == 0) {
+        if (days == 0 || seller.hasOlderTerms()) {
             makePayable(order, rate);
         } else {
             long untilNanos = seller.schedule().orElseThrow().timing().delayEnd(moment.timeNanos());
@@ -120,8 +120,9 @@ public class SalePostings {
         long fee = after.fee();
         Accounts accounts = accounts();
         state.payments.put(payment.with(after));
-        seller.schedule().ifPresent(one -> state.sellers.put(seller.with(Optional.of(afterDelivery(one, left - fee)))));
-        state.books.credit(accounts, order.sellerId(), -left, left - fee, 0);
+        seller.schedule()
+                .ifPresent(one -> state.sellers.put(seller.with(Optional.of(afterDelivery(seller, one, left - fee)))));
+        state.older.count(accounts, order.sellerId(), -left, left - fee, moment);
         String pending = Ledger.PENDING + order.sellerId();
         entry(accounts, Purpose.of("delivery", payment), order)
                 .move(pending, Ledger.PAYABLE + order.sellerId(), left - fee);
@@ -131,7 +132,10 @@ public class SalePostings {
                 .recover(state.seller(payment, order), accounts.psp(), payment.createdAtNanos(), left - fee);
     }
 
-    protected PayoutSchedule afterDelivery(PayoutSchedule schedule, long amount) {
+    protected PayoutSchedule afterDelivery(Seller seller, PayoutSchedule schedule, long amount) {
+        if (seller.hasOlderTerms() && schedule.timing().delayDays() > 0) {
+            return schedule.delaying(amount, moment.timeNanos());
+        }
         return schedule.timing().interval() == PayoutSchedule.Interval.DELIVERY && amount > 0
                 ? schedule.dueBy(moment.timeNanos(), schedule.refusal())
                 : schedule;

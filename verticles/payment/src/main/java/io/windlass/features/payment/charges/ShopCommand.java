@@ -156,7 +156,7 @@ public sealed interface ShopCommand extends PaymentCommand {
                     || !order.currency().equals(orders.get(0).currency())) {
                 return Optional.of(Outcome.refused(PaymentRejection.CURRENCY_MISMATCH));
             }
-            if (seller.get().isFull() || state.books.at(seller.get(), psp()).isFull()) {
+            if (state.books.at(seller.get(), psp()).isFull()) {
                 return Optional.of(Outcome.refused(PaymentRejection.SELLER_FULL));
             }
             Predicate<Order.Wanted> isFree =

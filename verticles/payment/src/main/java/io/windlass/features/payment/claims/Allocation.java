@@ -66,10 +66,19 @@ public class Allocation {
         // Refunds come last, since they are the first to pay off a debt to the buyer.
         for (int kind = Claims.KINDS - 1; kind >= 0; kind--) {
             long amount = Math.min(unborne(kind), unassigned());
-            if (isClear || amount == sum(left) || wanted.kinds()[kind] <= 0) {
+            if (isClear || takesAll(kind, amount) || wanted.kinds()[kind] <= 0) {
                 spread(kind, amount, left.clone(), 1);
             }
         }
+    }
+
+    /**
+     * Whether a claim leaves no order anything. A bank also takes money that was refunded, so its claim has to be
+     * whole.
+     */
+    protected boolean takesAll(int kind, long amount) {
+        boolean isOfBank = kind == Claims.Kind.DISPUTED.index() || kind == Claims.Kind.CHARGED_BACK.index();
+        return amount == sum(left) && (!isOfBank || wanted.disputed() + wanted.lost() >= payment.amount());
     }
 
     void set(int order, int kind, long amount) {

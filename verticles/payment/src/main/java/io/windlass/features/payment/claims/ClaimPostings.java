@@ -236,8 +236,9 @@ public class ClaimPostings {
 
     /** Brings the debt to the buyer up to date, and dates a debt that begins. */
     protected PaymentStanding withDebt(PaymentStanding before, PaymentStanding changed) {
-        PaymentStanding after = changed.with(
-                changed.debts().with(changed.dueToBuyer(), changed.debts().unassigned()));
+        PaymentStanding after = changed.with(changed.debts()
+                        .with(changed.dueToBuyer(), changed.debts().unassigned()))
+                .plusRevocable(0);
         return after.debts().isOpen() && !before.debts().isOpen() ? after.inDebt(moment.timeNanos(), "") : after;
     }
 
@@ -263,16 +264,16 @@ public class ClaimPostings {
         state.payments.put(payment.with(after));
         Ledger.Entry entry = state.ledger.entry(accounts, payment.money(), purpose.with(order), moment);
         if (order.isDelivered()) {
-            state.books.credit(accounts, order.sellerId(), 0, ofFee - amount, 0);
+            state.older.count(accounts, order.sellerId(), 0, ofFee - amount, moment);
             Payouts.of(state, moment)
                     .adjustDelayed(state.seller(payment, order), payment.createdAtNanos(), ofFee - amount);
-            Payouts.of(state, moment).dateDebt(new Seller.Id(id.tenant(), order.sellerId()));
+
             entry.move(Ledger.PAYABLE + order.sellerId(), provider, amount - ofFee)
                     .move(Ledger.FEES + payment.money().code(), provider, ofFee);
             Payouts.of(state, moment)
                     .recover(state.seller(payment, order), accounts.psp(), payment.createdAtNanos(), ofFee - amount);
         } else {
-            state.books.credit(accounts, order.sellerId(), -amount, 0, 0);
+            state.older.count(accounts, order.sellerId(), -amount, 0, moment);
             entry.move(Ledger.PENDING + order.sellerId(), provider, amount);
         }
     }

@@ -33,6 +33,7 @@ public record DebtEndings(Payments state, Payment.Id id, Purpose purpose, Moment
         postings().setAside(order, -amount, purpose);
         postings().withdraw(order, -amount, purpose);
         postings().add(Claims.NONE, purpose);
+        tellRevoked(amount);
     }
 
     /** Withdraws the claim of a failed refund. If it is unknown who bore it, the other refunds are divided anew. */
@@ -52,7 +53,12 @@ public record DebtEndings(Payments state, Payment.Id id, Purpose purpose, Moment
                         allocation::attribute);
         postings().book(before, allocation, purpose);
         postings().add(Claims.NONE, purpose);
-        if (state.orderers.find(id).filter(Orderer::takesStatements).isPresent()) {
+        tellRevoked(amount);
+    }
+
+    private void tellRevoked(long amount) {
+        if (amount > 0
+                && state.orderers.find(id).filter(Orderer::takesStatements).isPresent()) {
             state.tellLater(id, PaymentOutcome.News.REFUND_REVOKED, amount, /* refundId= */ "", moment);
         }
     }
@@ -75,7 +81,10 @@ public record DebtEndings(Payments state, Payment.Id id, Purpose purpose, Moment
     /** Lets the operator bear the unassigned claims, whose amount stays unallocated. */
     public void accept() {
         Allocation allocation = postings().allocation(Claims.NONE);
-        allocation.accepted += standing().debts().unassigned();
+        long unborne = standing().claims().total()
+                - standing().borne().total()
+                - standing().failedRefunds();
+        allocation.accepted = Math.max(allocation.accepted + standing().debts().unassigned(), unborne);
         postings().book(standing(), allocation, purpose);
     }
 

@@ -61,7 +61,7 @@ public sealed interface OlderOrderEvent extends PaymentEvent {
             if (given > 0) {
                 Order order = payment.orders().get(0);
                 Refund.Id id = refunds.freeId(payment, cause.refundId());
-                refunds.begin(new Refund(id, payment.id().paymentId(), order.orderId(), given));
+                refunds.beginPromised(new Refund(id, payment.id().paymentId(), order.orderId(), given));
             } else if (payment.isOpen()) {
                 state.cancel(payment, moment);
             }

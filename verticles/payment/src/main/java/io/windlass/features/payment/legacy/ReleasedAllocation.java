@@ -41,4 +41,9 @@ final class ReleasedAllocation extends Allocation {
                 .divide(BigInteger.valueOf(total))
                 .longValueExact();
     }
+
+    @Override
+    protected boolean takesAll(int kind, long amount) {
+        return amount == sum(left);
+    }
 }

@@ -1,6 +1,6 @@
 package io.windlass.features.payment.legacy;
 
-import io.windlass.features.payment.state.Fees;
+import io.windlass.features.payment.provider.Fees;
 
 /** Fees up to format 4, rounded half up. */
 final class ReleasedFees extends Fees {

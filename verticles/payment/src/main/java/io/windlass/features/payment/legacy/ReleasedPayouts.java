@@ -33,7 +33,7 @@ final class ReleasedPayouts extends Payouts {
     static Outcome<Payments> decidePayOut(PayoutCommand.PayOut command, Payments state, Moment moment) {
         Seller seller = state.seller(new Seller.Id(command.id().tenant(), command.sellerId()));
         long units = seller.amount("amount", command.amount()).orElseThrow();
-        return units > seller.payable()
+        return units > seller.older().payable()
                 ? Outcome.refused(PaymentRejection.INSUFFICIENT_BALANCE)
                 : Outcome.logged(new PayoutEvent.PayoutBegun(command, units));
     }
@@ -87,18 +87,13 @@ final class ReleasedPayouts extends Payouts {
         state.sellers.put(state.seller(event.cause().id()).with(List.of(), 0));
     }
 
-    @Override
-    public void dateDebt(Seller.Id id) {
-        // Debts had no date.
-    }
-
     /** Notes that the provider has taken money which waiting payouts may need. */
     static void noteClaim(Payments state, Seller.Id seller, Psp psp, Moment moment) {
         Books.ModeBalance old = state.books.balance(seller, psp);
         state.books.balances.put(new Books.ModeBalance(
                 old.id(),
-                old.pending(),
-                old.payable(),
+                old.olderPending(),
+                old.olderPayable(),
                 old.paidOut(),
                 old.disputed(),
                 moment.sequence(),

@@ -3,15 +3,13 @@ package io.windlass.features.payment.legacy;
 import io.windlass.features.payment.charges.SalePostings;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.sellers.SellerEvent;
-import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.PayoutSchedule;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.kernel.rule.Moment;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Deliveries up to format 4. Their money was payable at once, and the schedule kept the delayed sums. */
 final class ReleasedSales extends SalePostings {
@@ -41,7 +39,7 @@ final class ReleasedSales extends SalePostings {
     }
 
     @Override
-    protected PayoutSchedule afterDelivery(PayoutSchedule schedule, long amount) {
+    protected PayoutSchedule afterDelivery(Seller seller, PayoutSchedule schedule, long amount) {
         PayoutSchedule.Timing timing = schedule.timing();
         long now = moment.timeNanos();
         if (timing.delayDays() == 0) {
@@ -50,17 +48,6 @@ final class ReleasedSales extends SalePostings {
                     : schedule;
         }
 
-        Map<Long, Long> byDay = new TreeMap<>();
-        schedule.delayed().stream()
-                .filter(one -> one.untilNanos() > now)
-                .forEach(one -> byDay.put(one.untilNanos(), one.amount()));
-        byDay.merge(new UtcDay(UtcDay.at(now).number() + timing.delayDays() + 1).firstNanos(), amount, Long::sum);
-        return new PayoutSchedule(
-                timing,
-                schedule.nextNanos(),
-                byDay.entrySet().stream()
-                        .map(day -> new PayoutSchedule.Delayed(day.getKey(), day.getValue()))
-                        .toList(),
-                schedule.refusal());
+        return schedule.delaying(amount, now);
     }
 }

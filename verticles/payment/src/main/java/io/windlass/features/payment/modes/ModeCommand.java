@@ -4,8 +4,10 @@ import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.StripeAccount;
 import io.windlass.features.payment.provider.TenantBooks;
 import io.windlass.features.payment.queries.ProviderView;
+import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Tenant;
@@ -34,6 +36,12 @@ public sealed interface ModeCommand extends PaymentCommand {
                 .tenantsByStage
                 .between(0, TenantBooks.Stage.PAYOUTS.code(), 1)
                 .forEach(books -> due.add(new SortBooks(books, Sorting.next(committed, books))));
+        committed
+                .accounts
+                .unaligned()
+                .filter(sellers -> sellers.get(0).psp().isPresent())
+                .forEach(sellers -> due.add(
+                        new AlignSellers(sellers.stream().map(Seller::id).toList())));
         return due;
     }
 
@@ -55,6 +63,22 @@ public sealed interface ModeCommand extends PaymentCommand {
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return state.books.tenants.find(books.tenant()).equals(Optional.of(books))
                     ? Outcome.logged(new ModeEvent.BooksSorted(this))
+                    : PaymentCommand.nothing();
+        }
+    }
+
+    /** Moves the payable money of some sellers into the accounts of its provider. Sent by the node. */
+    @Message(value = 0x0757, format = Ledger.FORMAT)
+    record AlignSellers(List<Seller.Id> ids) implements ModeCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return ids.stream()
+                            .anyMatch(id -> state.sellers
+                                    .find(id)
+                                    .flatMap(Seller::psp)
+                                    .filter(psp -> psp != state.books.main(id.tenant()))
+                                    .isPresent())
+                    ? Outcome.logged(new ModeEvent.SellersAligned(this))
                     : PaymentCommand.nothing();
         }
     }

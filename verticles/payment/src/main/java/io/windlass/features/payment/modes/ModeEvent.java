@@ -3,6 +3,7 @@ package io.windlass.features.payment.modes;
 import io.windlass.features.payment.provider.StripeAccount;
 import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.queries.ProviderView;
+import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
@@ -61,6 +62,15 @@ public sealed interface ModeEvent extends PaymentEvent {
         @Override
         public Answer answer(Payments state, Moment moment) {
             return Answer.done(ProviderView.of(state, cause.tenant()));
+        }
+    }
+
+    /** The plain payable accounts of some sellers have only money of the tenant's main provider. */
+    @Message(value = 0x07E0, format = Ledger.FORMAT)
+    record SellersAligned(ModeCommand.AlignSellers cause) implements ModeEvent, ComputedEvent<Payments> {
+        @Override
+        public void compute(Payments state, Moment moment) {
+            cause.ids().forEach(id -> state.accounts.align(state.seller(id), moment));
         }
     }
 }

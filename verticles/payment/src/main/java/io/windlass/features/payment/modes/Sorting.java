@@ -34,8 +34,6 @@ public record Sorting(Payments state, Moment moment) {
     /** An archived payment comes back in the frame of its step. */
     private static final int ARCHIVED_WEIGHT = WEIGHT_MAX / 64;
 
-    private static final String MOVED = "moved to the accounts of its provider";
-
     /** The rows that one step moves, and the place where the next one begins. */
     public record Step(
             List<String> paymentIds, List<String> payoutIds, List<ProviderTotal.Id> totals, TenantBooks.Cursor next) {}
@@ -149,10 +147,10 @@ public record Sorting(Payments state, Moment moment) {
             return;
         }
         for (Order order : payment.orders()) {
-            state.books.credit(from, order.sellerId(), -order.pending(), -order.payable(), 0);
-            state.books.credit(to, order.sellerId(), order.pending(), order.payable(), 0);
+            state.older.count(from, order.sellerId(), -order.pending(), -order.payable(), moment);
+            state.older.count(to, order.sellerId(), order.pending(), order.payable(), moment);
         }
-        state.ledger.move(Position.of(payment, standing), to, Purpose.of(MOVED, payment), moment);
+        state.ledger.move(Position.of(payment, standing), to, Purpose.of(Ledger.MOVED, payment), moment);
     }
 
     /**
@@ -169,8 +167,8 @@ public record Sorting(Payments state, Moment moment) {
         }
         Seller seller = state.seller(payout);
         return Stream.of(Psp.SANDBOX, Psp.STRIPE_TEST, Psp.STRIPE_LIVE)
-                .filter(psp -> seller.payable() < 0
-                        && state.books.balance(seller.id(), psp).payable() >= payout.amount())
+                .filter(psp -> seller.older().payable() < 0
+                        && state.books.balance(seller.id(), psp).sums().payable() >= payout.amount())
                 .findFirst()
                 .orElse(state.books.oldStripe(payout.id().tenant()));
     }
@@ -185,12 +183,14 @@ public record Sorting(Payments state, Moment moment) {
             return;
         }
         long paidOut = standing.paidOut(payout);
-        state.books.credit(from, payout.sellerId(), 0, payout.amount(), -paidOut);
-        state.books.credit(to, payout.sellerId(), 0, -payout.amount(), paidOut);
+        state.older.count(from, payout.sellerId(), 0, payout.amount(), moment);
+        state.books.countPaidOut(from, payout.sellerId(), -paidOut);
+        state.older.count(to, payout.sellerId(), 0, -payout.amount(), moment);
+        state.books.countPaidOut(to, payout.sellerId(), paidOut);
         state.ledger.move(
                 Position.of(payout, standing, state.seller(payout).money()),
                 to,
-                Purpose.of(MOVED, "payout_id", payout.id().payoutId()),
+                Purpose.of(Ledger.MOVED, "payout_id", payout.id().payoutId()),
                 moment);
     }
 
@@ -198,11 +198,11 @@ public record Sorting(Payments state, Moment moment) {
         Accounts to = state.books.accounts(total.id().tenant(), total.id().psp());
         if (to.isApart() != total.isApart()) {
             state.books.totals.put(new ProviderTotal(total.id(), to.isApart(), total.money(), total.balance()));
-            state.ledger.move(Position.of(total), to, Purpose.of(MOVED), moment);
+            state.ledger.move(Position.of(total), to, Purpose.of(Ledger.MOVED), moment);
             if (total.id().account().startsWith(Ledger.PAYABLE)) {
                 String sellerId = total.id().account().substring(Ledger.PAYABLE.length());
-                state.books.credit(total.accounts(), sellerId, 0, -total.balance(), 0);
-                state.books.credit(to, sellerId, 0, total.balance(), 0);
+                state.older.count(total.accounts(), sellerId, 0, -total.balance(), moment);
+                state.older.count(to, sellerId, 0, total.balance(), moment);
             }
         }
     }

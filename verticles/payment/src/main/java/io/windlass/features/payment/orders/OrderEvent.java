@@ -91,7 +91,7 @@ public sealed interface OrderEvent extends PaymentEvent {
                 String id = order.id().paymentId();
                 Refund refund = new Refund(refunds.freeId(payment.orElseThrow(), order.refundId()), id, id, amount);
                 if (order.payee().accountId().isEmpty()) {
-                    refunds.begin(refund);
+                    refunds.beginPromised(refund);
                 } else {
                     refunds.beginTo(refund, order.payee());
                 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.orders;
 
+import io.windlass.features.payment.provider.Fees;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Orderer;
@@ -7,14 +8,13 @@ import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.Ownership;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Channels;
-import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -86,9 +86,14 @@ public record PaymentOrder(
         return Answer.rejected(PaymentRejection.SELLER_CLOSED);
     }
 
-    /** Whether payments keep the books of an account of the wallet. */
-    public static <S> Plan.Step<S, Boolean> isBooked(Request request, String account) {
-        return BookedAccounts.contains(request, account);
+    /** The mark of an orderer's transfer whose forced reversal becomes an open entry of payments. */
+    public static Ownership audited(String resource) {
+        return Ownership.of(resource, Payments.SYSTEM, HOME);
+    }
+
+    /** The fee on an amount at a rate in hundredths of a percent, as an order has it. No product overflows. */
+    public static long fee(long amount, int rate) {
+        return amount / Fees.WHOLE * rate + new Fees().of(amount % Fees.WHOLE, rate);
     }
 
     /** The seller who gets the money. */

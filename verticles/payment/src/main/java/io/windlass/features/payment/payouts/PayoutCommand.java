@@ -1,6 +1,7 @@
 package io.windlass.features.payment.payouts;
 
 import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
@@ -21,6 +22,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Commands of payouts. */
 public sealed interface PayoutCommand extends PaymentCommand {
@@ -68,10 +70,10 @@ public sealed interface PayoutCommand extends PaymentCommand {
         }
 
         private Outcome<Payments> begin(Payments state, Seller seller, long units) {
-            Psp psp = state.stripe.psp(id.tenant(), ofNode);
-            if (psp == Psp.NONE) {
+            if (state.stripe.psp(id.tenant(), ofNode) == Psp.NONE) {
                 return Outcome.refused(PaymentRejection.NO_PROVIDER);
             }
+            Psp psp = psp(state);
             if ((psp.isStripe() && state.books.lacks(id.tenant(), psp)) || !state.books.isSorted(id.tenant())) {
                 return Outcome.answered(SORTING);
             }
@@ -90,8 +92,19 @@ public sealed interface PayoutCommand extends PaymentCommand {
                             new PayoutEvent.PayoutBegun(new PayOut(id, sellerId, amount, isTransfer), units)));
         }
 
+        /** A manual payout that the live account does not cover takes the seller's money at the other live account. */
         Psp psp(Payments state) {
-            return state.stripe.ownOr(id.tenant(), ofNode);
+            Psp present = state.stripe.ownOr(id.tenant(), ofNode);
+            if (!isManual || !present.isLive()) {
+                return present;
+            }
+
+            Seller seller = state.seller(new Seller.Id(id.tenant(), sellerId));
+            long units = seller.amount("amount", amount).orElseThrow();
+            return Stream.of(present, Psp.STRIPE_LIVE, Psp.OWN_LIVE)
+                    .filter(psp -> state.books.at(seller, psp).payable() >= units)
+                    .findFirst()
+                    .orElse(present);
         }
     }
 
@@ -141,6 +154,27 @@ public sealed interface PayoutCommand extends PaymentCommand {
             return state.books.isSorted(id.tenant())
                     ? Outcome.logged(new PayoutEvent.PayoutCancelled(this))
                     : Outcome.answered(RequestPayout.SORTING);
+        }
+    }
+
+    /** Cancels a payout as {@link CancelPayout} does, or marks a manual one as returned although it is paid. */
+    @Message(value = 0x0755, format = Ledger.FORMAT)
+    record ReturnPayout(Payout.Id id, String reason) implements PayoutCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            boolean isReturned = state.payouts
+                    .find(id)
+                    .filter(one -> one.status() == Payout.Status.PAID
+                            && state.books.standing(id).isManual())
+                    .isPresent();
+            if (isReturned && !state.books.isSorted(id.tenant())) {
+                return Outcome.answered(RequestPayout.SORTING);
+            }
+
+            Outcome<Payments> cancelled = new CancelPayout(id).decide(state, moment);
+            return isReturned || cancelled instanceof Outcome.Logged
+                    ? Outcome.logged(new PayoutEvent.PayoutReturned(this))
+                    : cancelled;
         }
     }
 
@@ -229,7 +263,7 @@ public sealed interface PayoutCommand extends PaymentCommand {
 
             Seller seller = state.seller(id);
             Psp psp = state.balancePsp(id.tenant(), ofNode);
-            long debt = -state.books.at(seller, psp).payable();
+            long debt = state.accounts.debt(seller, psp);
             if (debt <= 0) {
                 return PaymentCommand.done(seller.shown(state));
             }

@@ -2,6 +2,7 @@ package io.windlass.features.payment.payouts;
 
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.StripeRequest;
+import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
@@ -24,8 +25,9 @@ public sealed interface PayoutEvent extends PaymentEvent {
     record PayoutRequested(PayoutCommand.RequestPayout cause) implements PayoutEvent, ComputedEvent<Payments> {
         @Override
         public void compute(Payments state, Moment moment) {
-            state.books.open(cause.id().tenant(), cause.psp(state));
-            Payouts.of(state, moment).place(cause.id(), cause.psp(state), cause.isManual());
+            Psp psp = cause.psp(state);
+            state.books.open(cause.id().tenant(), psp);
+            Payouts.of(state, moment).place(cause.id(), psp, cause.isManual());
         }
     }
 
@@ -76,6 +78,21 @@ public sealed interface PayoutEvent extends PaymentEvent {
         @Override
         public void compute(Payments state, Moment moment) {
             Payouts.of(state, moment).cancel(cause.id(), "cancelled");
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(state.payouts.get(cause.id()).shown(state));
+        }
+    }
+
+    /** A client has ended a payout with a reason; its money is payable again. */
+    @Message(value = 0x07DD, format = Ledger.FORMAT)
+    record PayoutReturned(PayoutCommand.ReturnPayout cause) implements PayoutEvent, ComputedEvent<Payments> {
+        @Override
+        public void compute(Payments state, Moment moment) {
+            String step = state.payouts.get(cause.id()).isWaiting() ? "cancelled: " : "returned: ";
+            Payouts.of(state, moment).cancel(cause.id(), step + cause.reason());
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PayoutStanding;
+import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
@@ -17,6 +18,7 @@ import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -55,7 +57,7 @@ public class Payouts {
     public void begin(Payout payout, boolean isStripe) {
         Seller seller = state.seller(payout);
         Accounts accounts = state.books.standing(payout.id()).accounts();
-        state.books.credit(accounts, payout.sellerId(), 0, -payout.amount(), 0);
+        state.older.count(accounts, payout.sellerId(), 0, -payout.amount(), moment);
         state.payouts.put(payout);
         String destination = StripeTransfer.destination(state, seller.id());
         if (isStripe && !destination.isEmpty()) {
@@ -76,13 +78,14 @@ public class Payouts {
         Accounts accounts = state.books.standing(id).accounts();
         state.payouts.put(payout.unscheduled(status));
         if (status == Payout.Status.PAID) {
-            state.books.credit(accounts, payout.sellerId(), 0, 0, payout.amount());
+            state.books.countPaidOut(accounts, payout.sellerId(), payout.amount());
             endArrears(payout);
             state.announce(id.tenant(), id.payoutId(), WebhookEvents.PAYOUT_PAID, moment);
             return;
         }
         long paidOut = state.books.standing(id).paidOut(payout);
-        state.books.credit(accounts, payout.sellerId(), 0, payout.amount(), -paidOut);
+        state.older.count(accounts, payout.sellerId(), 0, payout.amount(), moment);
+        state.books.countPaidOut(accounts, payout.sellerId(), -paidOut);
         entry(payout, "failed payout")
                 .move(Ledger.BANK + code(payout), Ledger.PAYABLE + payout.sellerId(), payout.amount());
         state.announce(id.tenant(), id.payoutId(), WebhookEvents.PAYOUT_FAILED, moment);
@@ -107,7 +110,6 @@ public class Payouts {
     public void adopt(Payout.Id id, String sellerId, long amount, Psp psp) {
         place(id, psp, false);
         begin(new Payout(id, sellerId, amount, Payout.Status.PROCESSING, Retry.NEVER, moment.sequence()), false);
-        dateDebt(new Seller.Id(id.tenant(), sellerId));
     }
 
     /** Hands a payout to Stripe, for the account that its seller has now. */
@@ -155,8 +157,7 @@ public class Payouts {
         if (amount != 0) {
             ProviderTotal.Id total = new ProviderTotal.Id(feed.tenant(), feed.psp(), Ledger.PAYABLE + sellerId);
             state.books.book(total, money, amount, purpose, moment);
-            state.books.credit(state.books.totals.get(total).accounts(), sellerId, 0, amount, 0);
-            dateDebt(new Seller.Id(feed.tenant(), sellerId));
+            state.older.count(state.books.totals.get(total).accounts(), sellerId, 0, amount, moment);
         }
     }
 
@@ -193,11 +194,21 @@ public class Payouts {
                 .ifPresent(one -> state.sellers.put(seller.with(Optional.of(one))));
     }
 
-    /** Notes the time if a seller's payable balance has just become negative. */
-    public void dateDebt(Seller.Id id) {
-        Seller seller = state.seller(id);
-        if (seller.payable() < 0 && seller.debtSinceNanos() == 0) {
-            state.sellers.put(seller.with(seller.paused(), moment.timeNanos()));
+    /** Has an operator decide on the reversed transfer of a closed seller, which a schedule would send again. */
+    public void holdIfClosed(Payout payout, ProviderEntry entry) {
+        Seller seller = state.seller(payout);
+        if (state.ledger.isAtomic()
+                && entry.gross().units() > 0
+                && seller.schedule().isPresent()
+                && state.closedSellers.contains(seller.id())) {
+            state.entries.raise(
+                    entry.feed(),
+                    entry.id().entryId() + "-held",
+                    entry.gross(),
+                    ProviderEntry.Booking.ALLOCATED,
+                    List.of(payout.sellerId()),
+                    "a transfer to a closed seller was reversed: accept this entry to let its schedule pay again",
+                    moment);
         }
     }
 
@@ -263,7 +274,8 @@ public class Payouts {
     protected void countReversed(PayoutStanding standing, long units) {
         long more = standing.reversed() + units - standing.deducted();
         state.books.payouts.put(standing.plusReversed(units, more));
-        state.books.credit(standing.accounts(), state.payouts.get(standing.id()).sellerId(), 0, 0, -more);
+        state.books.countPaidOut(
+                standing.accounts(), state.payouts.get(standing.id()).sellerId(), -more);
     }
 
     private String code(Payout payout) {

@@ -19,7 +19,7 @@ public sealed interface PostingEvent extends PaymentEvent {
             PendingTransfer posting = state.postings.get(cause.id());
             Retry waiting =
                     new Retry(posting.retry().attempts(), posting.retry().firstNanos(), Retry.NEVER);
-            state.ledger.send(posting.with(waiting), moment);
+            state.ledger.repeat(posting.with(waiting), moment);
         }
     }
 }

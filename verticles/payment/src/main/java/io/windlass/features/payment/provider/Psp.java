@@ -5,6 +5,7 @@ import io.windlass.kernel.record.StoredCode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A payment provider in one mode, with the account there. The money of two of them never meets.
@@ -77,6 +78,13 @@ public enum Psp implements StoredCode {
             }
         }
         return Optional.empty();
+    }
+
+    /** The provider that begins the name of an account which is apart. */
+    public static Optional<Psp> ofAccount(String account) {
+        return Stream.of(values())
+                .filter(psp -> account.startsWith(psp.word + ":"))
+                .findFirst();
     }
 
     /** The secret of a checkout with this provider as its prefix, in place of another one. */

@@ -45,17 +45,26 @@ public record ListPayments(
                     value = "Only those created before this time.",
                     example = "2027-02-01T09:00:00.000000000Z")
             Optional<Long> toAtNanos) {
-        /** The range of an index by time. No row has a day that nanoseconds cannot count. */
+        /** The range of an index by time. */
         public <R> Listing.Range<R> of(GroupIndex<R> index, List<Long> groups) {
-            UtcDay none = new UtcDay(-1);
-            Optional<UtcDay> day = date.map(one -> UtcDay.of(one).orElse(none));
-            return new Listing.Range<>(
-                    index,
-                    groups,
-                    Math.max(fromAtNanos.orElse(0L), day.map(UtcDay::firstNanos).orElse(0L)),
-                    Math.min(
-                            toAtNanos.orElse(Long.MAX_VALUE) - 1,
-                            day.map(UtcDay::lastNanos).orElse(Long.MAX_VALUE)));
+            return new Listing.Range<>(index, groups, firstNanos(), lastNanos());
+        }
+
+        public long firstNanos() {
+            return Math.max(
+                    fromAtNanos.orElse(0L), day().map(UtcDay::firstNanos).orElse(0L));
+        }
+
+        /** The last time that is still in the period. */
+        public long lastNanos() {
+            return Math.min(
+                    toAtNanos.orElse(Long.MAX_VALUE) - 1,
+                    day().map(UtcDay::lastNanos).orElse(Long.MAX_VALUE));
+        }
+
+        /** No row has a day that nanoseconds cannot count. */
+        private Optional<UtcDay> day() {
+            return date.map(one -> UtcDay.of(one).orElse(new UtcDay(-1)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.queries;
 
+import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
@@ -79,7 +80,8 @@ public sealed interface PaymentQuestion extends Question<Payments> {
         public Finding<Payments> ask(Payments committed, Moment now) {
             Optional<Payment> payment =
                     committed.pages.find(token).flatMap(page -> committed.payments.find(page.payment()));
-            return Finding.found(payment.map(found -> committed.view(found, now)), PaymentRejection.CHECKOUT_NOT_FOUND);
+            return Finding.found(
+                    payment.map(found -> CheckoutView.of(committed, found, now)), PaymentRejection.CHECKOUT_NOT_FOUND);
         }
     }
 

@@ -216,7 +216,7 @@ public final class BookPages {
             out.text("reference", one.reference());
             textOrNothing(out, "ours", one.ours());
             textOrNothing(out, "theirs", one.theirs());
-            out.text("suggestion", one.kind().suggestion());
+            out.text("suggestion", suggestion(one));
             textOrNothing(out, "resolution", one.resolution());
         });
     }
@@ -227,5 +227,13 @@ public final class BookPages {
         } else {
             out.text(name, value);
         }
+    }
+
+    private static String suggestion(Mismatch one) {
+        boolean wouldBook =
+                List.of(Mismatch.Kind.AMOUNT, Mismatch.Kind.MISSING_HERE).contains(one.kind());
+        return wouldBook && one.id().reconciliationId().startsWith(Upload.STRIPE)
+                ? "check the file and its amount_unit: at Stripe, only its own entries move money"
+                : one.kind().suggestion();
     }
 }

@@ -15,13 +15,14 @@ import io.windlass.features.payment.state.ProviderEntries;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeSession;
+import io.windlass.kernel.results.EventWithResults;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /** Resolves mismatches in the provider's favour. Used by events only. */
 record Corrections(Payments state, Moment moment) {
 
-    /** Whether only the provider's word may move the money: a file cannot fail an entry, nor book an open one. */
+    /** Whether only the provider's word may move the money: no file changes what Stripe's entries say. */
     static boolean isForProvider(Payments state, Mismatch mismatch) {
         if (mismatch.kind() == Mismatch.Kind.OPEN
                 || mismatch.kind() == Mismatch.Kind.DATE
@@ -33,6 +34,12 @@ record Corrections(Payments state, Moment moment) {
                 || !isStripe(state, mismatch)) {
             return false;
         }
+        if (mismatch.id().reconciliationId().startsWith(Upload.STRIPE)
+                && Correction.unbookedPayment(state, mismatch).isEmpty()
+                && state.rulebook().writes(EventWithResults.FORMAT)) {
+            return true;
+        }
+
         StripeFeed.Id feed = new StripeFeed.Id(
                 mismatch.id().tenant(), state.books.main(mismatch.id().tenant()));
         return (mismatch.theirUnits() == 0 && atStripe(state, mismatch).signed() != 0)

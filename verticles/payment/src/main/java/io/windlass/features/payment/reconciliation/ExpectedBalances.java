@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.Debts;
 import io.windlass.features.payment.state.FinishedRows;
 import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.LedgerJournal;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payout;
@@ -17,7 +18,9 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.table.Cut;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,6 +33,7 @@ final class ExpectedBalances {
     private final Map<String, Denomination> sellers = new HashMap<>();
     private final Map<Payment.Id, PaymentStanding> payments = new HashMap<>();
     private final Map<Payout.Id, PayoutStanding> payouts = new HashMap<>();
+    private final Set<String> unconverted = new HashSet<>();
     private final Accounts plain;
 
     /**
@@ -54,7 +58,7 @@ final class ExpectedBalances {
         this.plain = new Accounts(tenant, Psp.NONE, false);
     }
 
-    /** The balances by account id, without the accounts of differences. */
+    /** The balances by account id, without the accounts that clients may change. */
     static SortedMap<String, Expected> of(Cut cut, int tenant) {
         ExpectedBalances all = new ExpectedBalances(tenant);
         Seller.ROWS.forEach(cut, all::addSeller);
@@ -73,6 +77,9 @@ final class ExpectedBalances {
     private void addSeller(Seller seller) {
         if (seller.id().tenant() == tenant) {
             sellers.put(seller.id().sellerId(), seller.money());
+            if (seller.psp().isEmpty()) {
+                unconverted.add(seller.id().sellerId());
+            }
             Ledger.accounts(seller).forEach(account -> audit(account, seller.money()));
         }
     }
@@ -84,7 +91,10 @@ final class ExpectedBalances {
     }
 
     private void audit(String account, Denomination money) {
-        if (!account.equals(Ledger.DIFFERENCES + money.code())) {
+        if (LedgerJournal.isLocked(account)
+                || Accounts.subject(Ledger.PAYABLE, account)
+                        .filter(unconverted::contains)
+                        .isPresent()) {
             accounts.put(Ledger.PREFIX + account, new Expected(money, 0, 0, 0));
         }
     }

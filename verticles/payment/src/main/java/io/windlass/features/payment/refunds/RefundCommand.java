@@ -14,6 +14,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -145,7 +146,7 @@ public sealed interface RefundCommand extends PaymentCommand {
                         : Outcome.answered(state.answer(id, moment));
             }
 
-            boolean isPromised = state.orderers.contains(id) && standing.debts().failedOf(0) > 0;
+            boolean isPromised = state.orderers.contains(id) && standing.debts().failedOf(0) > standing.revocable();
             return resolution == DebtResolution.WAIVED && (isPromised || !payment.isPaid())
                     ? Outcome.refused(PaymentRejection.DEBT_NOT_WAIVABLE)
                     : Outcome.logged(new RefundEvent.DebtEnded(this));

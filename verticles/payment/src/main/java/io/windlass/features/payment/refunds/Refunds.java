@@ -219,9 +219,10 @@ public class Refunds {
                 .isEmpty()) {
             return adopt(payment, report, id);
         }
-        Refund refund = revocable(new Refund(
-                freeId(payment, id), payment.id().paymentId(), order.get().orderId(), report.amount()));
-        begin(refund);
+        Refund lost = new Refund(
+                freeId(payment, id), payment.id().paymentId(), order.get().orderId(), report.amount());
+        Refund refund = mayBePromised(lost) ? lost : revocable(lost);
+        beginPromised(refund);
         new Adjustments(state, moment).release(record(refund));
         // A later claim that was booked first may now take all that is left.
         ClaimPostings.of(state, payment.id(), moment).add(Claims.NONE, refund.purpose("refund"));
@@ -270,25 +271,23 @@ public class Refunds {
         tell(refund, PaymentOutcome.News.REFUND_FAILED);
     }
 
-    /** Sets the revocable part of a new refund: it neither pays a debt, nor is it promised by another system. */
+    /** Sets the revocable part of a new refund: the part that pays no debt. */
     protected Refund revocable(Refund refund) {
         Payment payment = state.payment(refund.payment());
         PaymentStanding standing = state.books.standing(payment);
         int order = payment.orderIds().indexOf(refund.orderId());
         long owed = order < 0 ? standing.debts().owed() : standing.owed(order);
-
-        return isPromised(refund)
-                ? refund
-                : new Refund(
-                        refund.id(),
-                        refund.paymentId(),
-                        refund.orderId(),
-                        refund.amount(),
-                        refund.toAccount(),
-                        Math.max(0, refund.amount() - owed));
+        return new Refund(
+                refund.id(),
+                refund.paymentId(),
+                refund.orderId(),
+                refund.amount(),
+                refund.toAccount(),
+                Math.max(0, refund.amount() - owed));
     }
 
-    private boolean isPromised(Refund refund) {
+    /** Whether another system may have ordered a refund whose row does not tell. */
+    private boolean mayBePromised(Refund refund) {
         return !refund.orderId().isEmpty() && state.orderers.contains(refund.payment());
     }
 
@@ -298,6 +297,9 @@ public class Refunds {
         PaymentStanding standing = state.books.standing(payment);
         state.books.payments.put(standing.inDebt(standing.notes().sinceNanos(), reason));
         if (!reason.equals(CANCELLED) || !payment.isPaid()) {
+            if (mayBePromised(refund) && state.ledger.isAtomic()) {
+                state.books.payments.put(state.books.standing(payment).plusRevocable(refund.revocable()));
+            }
             return;
         }
 
@@ -305,7 +307,7 @@ public class Refunds {
         long failed = standing.shares().stream()
                 .mapToLong(PaymentStanding.Share::failedRefunds)
                 .sum();
-        boolean isWhole = failed + standing.claims().refunded() == refund.amount() && !isPromised(refund);
+        boolean isWhole = failed + standing.claims().refunded() == refund.amount() && !mayBePromised(refund);
         long part = isWhole ? refund.amount() : refund.revocable();
         DebtEndings endings = new DebtEndings(state, payment.id(), refund.purpose("cancelled refund"), moment);
         if (refund.orderId().isEmpty()) {
@@ -330,6 +332,11 @@ public class Refunds {
     /** Refunds a part of an order, or of a late charge whose refund has failed. */
     public void begin(Refund refund) {
         request(revocable(refund), withdraw(refund));
+    }
+
+    /** The same for a refund that another system has ordered, which stays owed whatever becomes of it. */
+    public void beginPromised(Refund refund) {
+        request(refund, withdraw(refund));
     }
 
     /** The same into an account of the wallet. Called by events of format 4 only. */

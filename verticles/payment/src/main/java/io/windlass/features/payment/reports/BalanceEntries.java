@@ -1,12 +1,14 @@
 package io.windlass.features.payment.reports;
 
 import io.windlass.features.payment.claims.Adjustments;
+import io.windlass.features.payment.disputes.Disputes;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.BalanceEntry;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.ProviderEntry;
@@ -42,8 +44,10 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, Moment moment) 
                 purpose("provider's fee", entry).with("payment_id", payment.id().paymentId());
         long fee = gross.money().equals(payment.money()) ? entry.fee() : 0;
         for (ProviderReport report : entry.source().reports()) {
-            ProviderReports.take(report, state, payment.id(), moment);
-            if (report.isDispute()) {
+            if (!report.isDispute()) {
+                ProviderReports.take(report, state, payment.id(), moment);
+            } else {
+                amount = new Disputes(state, moment).enter(payment.id(), report, entry);
                 purpose = purpose.with("dispute_id", report.providerId());
                 state.disputes
                         .find(new Dispute.Id(feed.tenant(), report.providerId()))
@@ -60,6 +64,19 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, Moment moment) 
                     new BalanceEntry.Amount(gross.money(), gross.units() - amount.units()),
                     1,
                     new Purpose("other amount at the provider", purpose.labels()));
+            if (gross.units() != amount.units() && state.ledger.isAtomic()) {
+                state.entries.raise(
+                        feed,
+                        entry.entryId() + "-rest",
+                        new BalanceEntry.Amount(gross.money(), gross.units() - amount.units()),
+                        ProviderEntry.Booking.UNALLOCATED,
+                        payment.orders().stream()
+                                .map(Order::sellerId)
+                                .distinct()
+                                .toList(),
+                        "the payment " + payment.id().paymentId() + " does not explain this part of the entry",
+                        moment);
+            }
         } else {
             Purpose exchange = new Purpose("currency exchange", purpose.labels());
             add(Ledger.EXCHANGE, gross, 1, exchange);
@@ -69,12 +86,16 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, Moment moment) 
 
     /** Books an entry of no payment or payout. */
     public void bookUnknown(BalanceEntry entry) {
+        bookUnknown(entry, entry.kind().account());
+    }
+
+    void bookUnknown(BalanceEntry entry, String account) {
         String step = switch (entry.kind()) {
             case FEE -> "provider's fee";
             case BANK -> "payout to the bank";
             default -> "entry of no payment";
         };
-        add(entry.kind().account(), entry.gross(), 1, purpose(step, entry));
+        add(account, entry.gross(), 1, purpose(step, entry));
         add(Ledger.COSTS, fee(entry), -1, purpose("provider's fee", entry));
         String source = entry.source().sourceId();
         if (entry.kind() == BalanceEntry.Kind.PAYMENT && !source.isEmpty()) {
@@ -90,7 +111,11 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, Moment moment) 
 
     /** Takes back an entry that was booked as one of no payment or payout. */
     public void unbook(BalanceEntry entry, Purpose purpose) {
-        add(entry.kind().account(), entry.gross(), -1, purpose);
+        unbook(entry, entry.kind().account(), purpose);
+    }
+
+    void unbook(BalanceEntry entry, String account, Purpose purpose) {
+        add(account, entry.gross(), -1, purpose);
         add(Ledger.COSTS, fee(entry), 1, purpose);
     }
 

@@ -102,7 +102,9 @@ public sealed interface EntryCommand extends PaymentCommand {
                         "send exactly one of order_id, seller_id, accept and other_tenant"));
             }
             ProviderEntry entry = found.get();
-            if (!entry.isOpen() && !(otherTenant && isSharedCost(state, entry))) {
+            boolean isIncome = entry.booking() == ProviderEntry.Booking.INCOME
+                    && entry.match().status() == Status.MATCHED;
+            if (!entry.isOpen() && !isIncome && !(otherTenant && isSharedCost(state, entry))) {
                 return isRepeated(entry.match()) && entry.isBooked() != otherTenant
                         ? PaymentCommand.done(entry.shown())
                         : Outcome.refused(PaymentRejection.ENTRY_NOT_OPEN);
@@ -116,7 +118,7 @@ public sealed interface EntryCommand extends PaymentCommand {
         private static boolean isSharedCost(Payments state, ProviderEntry entry) {
             return entry.isOfHolder()
                     && entry.match().status() == Status.MATCHED
-                    && entry.booking() == ProviderEntry.Booking.UNALLOCATED
+                    && entry.isOfNoPayment()
                     && state.entries
                             .progress
                             .find(entry.feed())
@@ -140,6 +142,10 @@ public sealed interface EntryCommand extends PaymentCommand {
             if (accept) {
                 return Optional.empty();
             }
+            if (entry.listed().owner() == ListedEntry.Owner.BOOKS && !entry.isOfNoPayment()) {
+                return Optional.of(PaymentRejection.ENTRY_WITHOUT_MONEY);
+            }
+
             Optional<Payment> payment = payment(state);
             Optional<Denomination> money = sellerId.isEmpty()
                     ? payment.map(Payment::money)

@@ -87,8 +87,7 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
     /** Opens a page of the recent entries that may be another tenant's. */
     private void reopen() {
         HolderEntries.of(state, feed).topPage().stream()
-                .filter(one ->
-                        one.booking() == Booking.UNALLOCATED && one.match().status() != Status.ASSIGNED)
+                .filter(one -> one.isOfNoPayment() && one.match().status() != Status.ASSIGNED)
                 .filter(one -> one.listed().createdAtNanos() > moment.timeNanos() - MONTH_NANOS)
                 .forEach(one -> match(unpark(one)));
     }
@@ -158,6 +157,10 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
         Optional<StripeSession> session = state.sessions
                 .find(new Payment.Id(feed.tenant(), reference))
                 .filter(one -> state.stripe.feed(one.id()).equals(feed));
+        if (entry.isOfHolder() && !entry.isBooked() && !isContested(entry) && state.ledger.isAtomic()) {
+            ledger().bookUnknown(entry.listed().entry(), Ledger.INCOME);
+            return entry.with(Booking.INCOME).with(matched(""));
+        }
         if (session.isEmpty()) {
             return park(entry).with(open(reference, List.of(), "the books lack its payment"));
         }
@@ -215,6 +218,7 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
         boolean isWhole = isSame && payouts().explains(id, feed.psp(), entry.gross());
         if (isWhole || (isSame && isPartOfReversal(entry, payout.get()))) {
             payouts().recover(id, entry.gross().units());
+            payouts().holdIfClosed(payout.orElseThrow(), entry);
             return allocate(entry, isWhole ? Booking.ALLOCATED : Booking.PAYABLE)
                     .with(matched(id.payoutId()));
         }
@@ -309,12 +313,14 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
         if (entry.booking() == Booking.NONE) {
             ledger().bookUnknown(entry.listed().entry());
         }
-        return entry.with(Booking.UNALLOCATED);
+        return entry.booking() == Booking.INCOME ? entry : entry.with(Booking.UNALLOCATED);
     }
 
     ProviderEntry unpark(ProviderEntry entry) {
         if (entry.booking() == Booking.UNALLOCATED) {
             ledger().unbook(entry.listed().entry(), purpose("matched entry", entry));
+        } else if (entry.booking() == Booking.INCOME) {
+            ledger().unbook(entry.listed().entry(), Ledger.INCOME, purpose("matched entry", entry));
         }
         return entry.with(Booking.NONE);
     }

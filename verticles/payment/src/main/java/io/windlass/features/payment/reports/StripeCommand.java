@@ -43,7 +43,7 @@ public sealed interface StripeCommand extends PaymentCommand {
             StripeNews news = StripeNews.of(session);
             return type.equals("checkout.session.async_payment_failed")
                     ? new NoteSession(id, MESSAGE, true, false, news.failed(), DEBIT_FAILED)
-                    : new NoteSession(id, MESSAGE, true, false, news, "");
+                    : new NoteSession(id, MESSAGE, true, false, news.unconfirmed(), "");
         }
 
         @Override
@@ -81,7 +81,8 @@ public sealed interface StripeCommand extends PaymentCommand {
             }
             return news.isPaid()
                     || (news.isExpired() && payment.isOpen())
-                    || (news.isComplete() && payment.status() == Payment.Status.REQUIRES_ACTION);
+                    || ((news.isComplete() || !news.intent().isEmpty())
+                            && payment.status() == Payment.Status.REQUIRES_ACTION);
         }
     }
 

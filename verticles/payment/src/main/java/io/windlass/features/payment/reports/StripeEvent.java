@@ -42,6 +42,9 @@ public sealed interface StripeEvent extends PaymentEvent {
             } else if (cause.news().isExpired()) {
                 state.sessions.put(session.with(Step.WATCH, session.retry().done()));
                 state.fail(payment, reasonOr("not paid in time"), moment);
+            } else if (cause.attempt() == StripeCommand.MESSAGE && !cause.news().isComplete()) {
+                state.sessions.put(session);
+                state.askStripe(cause.id(), Step.WATCH, moment);
             } else {
                 ask(state, payment, moment, session);
             }
@@ -59,6 +62,10 @@ public sealed interface StripeEvent extends PaymentEvent {
             boolean isDebit = state.books.isOpen(payment.id().tenant())
                     && (cause.news().isComplete() || payment.status() == Status.PROCESSING || isLate);
             Retry again = isDebit ? StripeRequest.patiently(session.retry(), now) : session.again(payment, now);
+            if (again.isOver() && cause.isAnswered() && !cause.news().intent().isEmpty() && state.ledger.isAtomic()) {
+                // A voucher can be paid for days.
+                again = StripeRequest.patiently(session.retry(), now);
+            }
             long expiry = payment.checkout().expiresAtNanos();
             if (!session.sessionId().isEmpty()
                     && payment.isOpen()

@@ -2,6 +2,7 @@ package io.windlass.features.payment.sandbox;
 
 import io.windlass.base.wire.Hmac;
 import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentAction;
@@ -48,7 +49,7 @@ public sealed interface ProviderCommand extends PaymentCommand {
                 return Outcome.refused(PaymentRejection.SANDBOX_OFF);
             }
             if (payment.checkout().isCharged()) {
-                return PaymentCommand.done(state.view(payment, moment));
+                return PaymentCommand.done(CheckoutView.of(state, payment, moment));
             }
             if (state.risks.reviews.contains(payment.id())) {
                 return Outcome.refused(PaymentRejection.PAYMENT_IN_REVIEW);

@@ -2,6 +2,7 @@ package io.windlass.features.payment.sandbox;
 
 import io.windlass.features.payment.charges.SalePostings;
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentAction.ActionTaken;
@@ -61,7 +62,7 @@ public sealed interface ProviderEvent extends PaymentEvent {
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.done(state.view(cause.payment(state).orElseThrow(), moment));
+            return Answer.done(CheckoutView.of(state, cause.payment(state).orElseThrow(), moment));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.sellers;
 
+import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
@@ -11,6 +12,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
@@ -35,7 +37,21 @@ public sealed interface SellerCommand extends PaymentCommand {
 
         /** The row of a new seller. */
         public Seller seller() {
-            return new Seller(id, name, money, fee, 0, 0, 0, Optional.empty(), 0, Optional.empty(), List.of(), 0);
+            return new Seller(
+                    id,
+                    name,
+                    money,
+                    fee,
+                    0,
+                    0,
+                    0,
+                    Optional.empty(),
+                    0,
+                    Optional.empty(),
+                    List.of(),
+                    0,
+                    Optional.empty(),
+                    false);
         }
 
         @Override
@@ -93,6 +109,33 @@ public sealed interface SellerCommand extends PaymentCommand {
             return state.closedSellers.contains(id) == isClosed
                     ? PaymentCommand.done(edited(state).orElseThrow())
                     : Outcome.logged(new SellerEvent.SellerClosed(this));
+        }
+    }
+
+    /** Chooses between today's terms and those of 0.4.0. */
+    @Message(value = 0x0758, format = Ledger.FORMAT)
+    record SetTerms(
+            Seller.Id id,
+
+            @Property(
+                    value = "With 0.4.0, stays that accounts pay have no fee and ignore /close,"
+                            + " and delay_days delays only the schedule.",
+                    example = Seller.OLDER_TERMS,
+                    pattern = "^(0[.]4[.]0|current)$")
+            String terms)
+            implements SellerCommand, SellerEdit {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            if (!state.sellers.contains(id)) {
+                return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND);
+            }
+            return state.seller(id).hasOlderTerms() == isOlder()
+                    ? PaymentCommand.done(edited(state).orElseThrow())
+                    : Outcome.logged(new SellerEvent.TermsSet(this));
+        }
+
+        boolean isOlder() {
+            return terms.equals(Seller.OLDER_TERMS);
         }
     }
 

@@ -40,6 +40,9 @@ public sealed interface SellerEvent extends PaymentEvent {
             if (isNew) {
                 state.ledger.open(seller.id().tenant(), Ledger.accounts(seller), seller.money(), moment);
                 state.sellers.put(seller);
+                if (state.ledger.isAtomic() && state.accounts.isBookable(seller)) {
+                    state.accounts.adopt(seller, moment);
+                }
             } else {
                 Seller before = state.seller(cause.id());
                 state.sellers.put(before.withTerms(
@@ -53,6 +56,10 @@ public sealed interface SellerEvent extends PaymentEvent {
         public Answer answer(Payments state, Moment moment) {
             Seller.Shown shown = cause.seller()
                     .with(state.sellers.find(cause.id()).flatMap(Seller::schedule))
+                    .withOlderTerms(state.sellers
+                            .find(cause.id())
+                            .filter(Seller::hasOlderTerms)
+                            .isPresent())
                     .shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
             return isNew ? Answer.created(shown) : Answer.done(shown);
         }
@@ -91,6 +98,20 @@ public sealed interface SellerEvent extends PaymentEvent {
                                     .map(timing -> new PayoutSchedule(
                                             timing, timing.after(moment.timeNanos()), delayed, Optional.empty())),
                             0));
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(Seller.find(state, cause.id()).orElseThrow());
+        }
+    }
+
+    /** A seller has other terms. */
+    @Message(value = 0x07E1, format = Ledger.FORMAT)
+    record TermsSet(SellerCommand.SetTerms cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.sellers.put(state.seller(cause.id()).withOlderTerms(cause.isOlder()));
         }
 
         @Override

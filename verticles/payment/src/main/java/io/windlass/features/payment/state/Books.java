@@ -164,13 +164,9 @@ public final class Books {
         return balances.find(id).orElse(new ModeBalance(id, 0, 0, 0, 0, 0, 0, 0));
     }
 
-    /** A seller with only its money at one provider. */
-    public Seller at(Seller seller, Psp psp) {
-        ModeBalance apart = balance(seller.id(), psp);
-        Seller plain = accounts(seller.id().tenant(), psp).isApart()
-                ? seller.plus(-seller.pending(), -seller.payable(), -seller.paidOut())
-                : seller;
-        return plain.plus(apart.pending(), apart.payable(), apart.paidOut());
+    /** The money of a seller at one provider. */
+    public Seller.Sums at(Seller seller, Psp psp) {
+        return state.accounts.at(seller, psp);
     }
 
     /** The payable money of a seller that no unassigned claim holds. */
@@ -178,13 +174,13 @@ public final class Books {
         return at(seller, psp).payable() - balance(seller.id(), psp).held();
     }
 
-    /** Changes the balances of a seller. Called by events only. */
-    public void credit(Accounts accounts, String sellerId, long pending, long payable, long paidOut) {
-        Seller.Id id = new Seller.Id(accounts.tenant(), sellerId);
-        if (accounts.isApart()) {
-            balances.put(balance(id, accounts.psp()).plus(pending, payable, paidOut));
+    /** Changes the sum of a seller's completed payouts. Called by events only. */
+    public void countPaidOut(Accounts accounts, String sellerId, long amount) {
+        Seller seller = state.seller(new Seller.Id(accounts.tenant(), sellerId));
+        if (seller.psp().isPresent()) {
+            balances.put(balance(seller.id(), accounts.psp()).plus(new Seller.Sums(0, 0, amount)));
         } else {
-            state.sellers.put(state.seller(id).plus(pending, payable, paidOut));
+            state.older.add(accounts, sellerId, new Seller.Sums(0, 0, amount));
         }
     }
 
@@ -212,9 +208,8 @@ public final class Books {
     }
 
     /**
-     * The money of a seller at one provider that {@link Seller} does not count, in minor units.
-     *
-     * @param pending in the accounts that are apart, as are {@code payable} and {@code paidOut}
+     * The sums of a seller at one provider that have no account, in minor units.
+     * @param olderPending with {@code olderPayable}, the money in the accounts that are apart, up to format 5
      * @param disputed the sum of open disputes, in either set of accounts
      * @param claimedSequence used by the released rules only
      * @param held the unassigned claims that the seller may have to bear
@@ -222,8 +217,8 @@ public final class Books {
      */
     public record ModeBalance(
             Id id,
-            long pending,
-            long payable,
+            long olderPending,
+            long olderPayable,
             long paidOut,
             long disputed,
             long claimedSequence,
@@ -235,12 +230,16 @@ public final class Books {
         /** Names a balance. */
         public record Id(Seller.Id seller, Psp psp) {}
 
-        ModeBalance plus(long morePending, long morePayable, long morePaidOut) {
+        public Seller.Sums sums() {
+            return new Seller.Sums(olderPending, olderPayable, paidOut);
+        }
+
+        public ModeBalance plus(Seller.Sums more) {
             return new ModeBalance(
                     id,
-                    pending + morePending,
-                    payable + morePayable,
-                    paidOut + morePaidOut,
+                    olderPending + more.pending(),
+                    olderPayable + more.payable(),
+                    paidOut + more.paidOut(),
                     disputed,
                     claimedSequence,
                     held,
@@ -250,8 +249,8 @@ public final class Books {
         public ModeBalance plusClaims(long moreDisputed, long moreHeld) {
             return new ModeBalance(
                     id,
-                    pending,
-                    payable,
+                    olderPending,
+                    olderPayable,
                     paidOut,
                     disputed + moreDisputed,
                     claimedSequence,
@@ -260,7 +259,7 @@ public final class Books {
         }
 
         public ModeBalance writtenOffAt(long nanos) {
-            return new ModeBalance(id, pending, payable, paidOut, disputed, claimedSequence, held, nanos);
+            return new ModeBalance(id, olderPending, olderPayable, paidOut, disputed, claimedSequence, held, nanos);
         }
     }
 }

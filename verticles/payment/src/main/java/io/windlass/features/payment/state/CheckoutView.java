@@ -2,6 +2,8 @@ package io.windlass.features.payment.state;
 
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /**
  * A payment for programs and for the buyer's page.
@@ -24,5 +26,16 @@ public record CheckoutView(
     @Override
     public void write(DocumentWriter out) {
         shown.write(out);
+    }
+
+    public static CheckoutView of(Payments state, Payment payment, Moment moment) {
+        Optional<StripeSession> session = state.sessions.find(payment.id());
+        return new CheckoutView(
+                payment,
+                state.shown(payment, moment.position()),
+                session.map(StripeSession::url).orElse(""),
+                state.risks.reviews.contains(payment.id()),
+                state.details(payment.id()),
+                session.isPresent());
     }
 }

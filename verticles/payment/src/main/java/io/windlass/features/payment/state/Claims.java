@@ -3,6 +3,7 @@ package io.windlass.features.payment.state;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 
 /**
  * Money that the provider has taken from a payment without our request, in minor units.
@@ -62,6 +63,11 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
     public Claims plus(Claims more) {
         return new Claims(
                 refunded + more.refunded, disputed + more.disputed, lost + more.lost, corrected + more.corrected);
+    }
+
+    public Claims minus(Claims less) {
+        return new Claims(
+                refunded - less.refunded, disputed - less.disputed, lost - less.lost, corrected - less.corrected);
     }
 
     public Shown shown(Denomination money) {

@@ -10,6 +10,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The corrections booked for one entry or account. Several reconciliations may report the same
@@ -44,6 +45,15 @@ public record Correction(Id id, long total, long sequence) {
                     .filter(money -> !money.equals(mismatch.money()))
                     .map(money -> PaymentRejection.CURRENCY_MISMATCH);
         }
+        String account = mismatch.reference().substring(Ledger.PREFIX.length());
+        if (state.ledger.isAtomic()
+                && (!LedgerJournal.isLocked(account)
+                        || Accounts.subject(Ledger.PENDING, account)
+                                .filter(id -> wasAdoptedSince(state, mismatch, id))
+                                .isPresent())) {
+            return Optional.of(PaymentRejection.MISMATCH_OUTDATED);
+        }
+
         Reconciliation.Id run =
                 new Reconciliation.Id(mismatch.id().tenant(), mismatch.id().reconciliationId());
         long begun = state.reconciliations.all.get(run).sequence();
@@ -52,6 +62,24 @@ public record Correction(Id id, long total, long sequence) {
                 .find(Id.of(mismatch))
                 .filter(last -> last.sequence > begun)
                 .map(last -> PaymentRejection.MISMATCH_OUTDATED);
+    }
+
+    /** Whether the conversion of a seller has turned the difference of its accounts into an entry. */
+    private static boolean wasAdoptedSince(Payments state, Mismatch mismatch, String sellerId) {
+        int tenant = mismatch.id().tenant();
+        long begunNanos = state.reconciliations
+                .all
+                .get(new Reconciliation.Id(tenant, mismatch.id().reconciliationId()))
+                .retry()
+                .firstNanos();
+        return Stream.of(Psp.values())
+                .flatMap(
+                        psp -> state
+                                .entries
+                                .all
+                                .find(new ProviderEntry.Id(tenant, SellerAccounts.differenceId(psp, sellerId)))
+                                .stream())
+                .anyMatch(entry -> entry.listed().createdAtNanos() >= begunNanos);
     }
 
     /** The payment that the provider reports as paid and our book still lacks. */

@@ -9,6 +9,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param fee the provider's fee, if it is in the payment's currency
  * @param sequence of the event that recorded it
  * @param retry the schedule of look-ups at Stripe, which end with its outcome
+ * @param debited the sum of its negative entries, as {@code credited} is that of its positive ones
  */
 public record Dispute(
         Id id,
@@ -30,7 +32,9 @@ public record Dispute(
         long fee,
         long sequence,
         Retry retry,
-        @Since(4) long evidenceDueNanos) {
+        @Since(4) long evidenceDueNanos,
+        @Since(6) long debited,
+        @Since(6) long credited) {
     static final RecordTable<Id, Dispute> ROWS = RecordTable.of("payment-disputes", Id.class, Dispute.class);
 
     /** The references in settlement files; the id of the payment follows. */
@@ -144,9 +148,45 @@ public record Dispute(
                 evidenceDueNanos == 0 ? Optional.empty() : Optional.of(Timestamps.format(evidenceDueNanos)));
     }
 
-    /** The amount if the dispute has this status, else 0. */
-    public long in(Status wanted) {
-        return status == wanted ? amount : 0;
+    /** The money that the bank has taken: that of the entries, or the disputed amount until one is known. */
+    public long withdrawn() {
+        return debited > 0 ? debited : status.isChargeback() ? amount : 0;
+    }
+
+    /** The part of it that has come back: that of the entries, or all of a won dispute until one is known. */
+    public long reinstated() {
+        return credited > 0 ? Math.min(credited, withdrawn()) : status == Status.WON ? withdrawn() : 0;
+    }
+
+    public Claims claims() {
+        long gone = withdrawn() - reinstated();
+        return status == Status.OPEN ? new Claims(0, gone, 0, 0) : new Claims(0, 0, gone, 0);
+    }
+
+    public Dispute with(Status next, long nextAmount) {
+        return new Dispute(
+                id, paymentId, nextAmount, next, reason, fee, sequence, retry, evidenceDueNanos, debited, credited);
+    }
+
+    /** A copy that takes its money for entries, as those of format 5 were not added up. */
+    public Dispute withKnownSums() {
+        return plusEntry(debited - withdrawn()).plusEntry(Math.max(0, reinstated() - credited));
+    }
+
+    /** A copy with a further entry of {@code units}. */
+    public Dispute plusEntry(long units) {
+        return new Dispute(
+                id,
+                paymentId,
+                amount,
+                status,
+                reason,
+                fee,
+                sequence,
+                retry,
+                evidenceDueNanos,
+                debited + Math.max(0, -units),
+                credited + Math.max(0, units));
     }
 
     /**
@@ -159,15 +199,27 @@ public record Dispute(
         Retry next = isAwaited
                 ? new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos() + (isFirst ? 0 : POLL_NANOS))
                 : retry.done();
-        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, next, evidenceDueNanos);
+        return new Dispute(
+                id, paymentId, amount, status, reason, fee, sequence, next, evidenceDueNanos, debited, credited);
     }
 
     public Dispute plusFee(long more) {
-        return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry, evidenceDueNanos);
+        return new Dispute(
+                id,
+                paymentId,
+                amount,
+                status,
+                reason,
+                fee + more,
+                sequence,
+                retry,
+                evidenceDueNanos,
+                debited,
+                credited);
     }
 
     public Dispute withEvidenceDue(long nanos) {
-        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, retry, nanos);
+        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, retry, nanos, debited, credited);
     }
 
     boolean isUndecided() {

@@ -2,6 +2,7 @@ package io.windlass.features.payment.state;
 
 import io.windlass.base.retry.Backoff;
 import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.AccountOrder;
 import io.windlass.features.wallet.orders.AccountPlaces;
 import io.windlass.features.wallet.orders.Denomination;
@@ -14,13 +15,15 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Forks;
+import io.windlass.kernel.table.Rehearsal;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The accounts of payments in the wallet, and the orders to move money between them.
+ * The accounts of payments in the wallet, and the postings between them.
  *
  * <pre>
  *   payments:provider:USD --paid--&gt; payments:pending:s1 --delivered--&gt; payments:payable:s1
@@ -29,12 +32,16 @@ import java.util.Optional;
  *   payments:bank:USD &lt;----------------------------paid out-----------------------------/
  * </pre>
  *
- * <p>A transfer that the wallet refuses, for instance because somebody has frozen an account, stays
- * a row and is ordered again. Used by events only.
+ * <p>The {@link LedgerJournal} books a posting with its event. A refund to an account of the wallet, which may be in
+ * another partition, is ordered and stays a row until it is answered. So are all postings up to format 5, and those to
+ * an account that a client has opened in another currency. Used by events only.
  */
 public final class Ledger {
     /** The number of the command that brings the wallet's outcome of a transfer. */
     public static final int SETTLE_TRANSFER = 0x070A;
+
+    /** The format in which the ledger is the only record of money. */
+    public static final int FORMAT = 6;
 
     /** The common prefix, which keeps the accounts in one partition. */
     public static final String PREFIX = "payments:";
@@ -54,12 +61,14 @@ public final class Ledger {
     public static final String OWED = "owed:";
     public static final String WRITTEN_OFF = "written-off:";
 
-    /** The accounts whose names end in a seller. */
-    public static final List<String> OF_SELLER = List.of(PENDING, PAYABLE, WRITTEN_OFF);
+    public static final String INCOME = "income:";
 
-    /** The accounts whose names end in a currency. */
-    public static final List<String> OF_CURRENCY = List.of(
-            PROVIDER, FEES, BANK, DIFFERENCES, COSTS, SETTLED, TRANSFERRED, OPENING, EXCHANGE, UNALLOCATED, OWED);
+    /** The step that sets the money of a provider apart. */
+    public static final String MOVED = "moved to the accounts of its provider";
+
+    /** The accounts that open with their first posting. */
+    private static final List<String> LATER =
+            List.of(COSTS, SETTLED, TRANSFERRED, OPENING, EXCHANGE, UNALLOCATED, OWED);
 
     static final List<RowType<?>> TABLES = List.of(Opened.ROWS, Explained.ROWS, QuietOrder.ROWS);
 
@@ -71,6 +80,7 @@ public final class Ledger {
     private final Records<Opened.Id, Opened> opened;
     private final Records<PendingTransfer.Id, Explained> purposes;
     private final Channels channels;
+
     final Forks forks;
     public final AccountPlaces places;
     private final Records<QuietOrder.Id, QuietOrder> quiet;
@@ -78,6 +88,8 @@ public final class Ledger {
 
     /** The accounts of the wallet in this partition. */
     public final Receivers receivers;
+
+    public final LedgerJournal journal;
 
     /** An account that was opened by its first transfer; its name lacks {@link #PREFIX}. */
     public record Opened(Opened.Id id, Denomination money) {
@@ -102,8 +114,9 @@ public final class Ledger {
         record Id(int to, long number) {}
     }
 
-    Ledger(TableSource source, TableSource partition, Payments state) {
+    Ledger(Rehearsal source, TableSource partition, Payments state) {
         this.receivers = new Receivers(partition);
+        this.journal = new LedgerJournal(source, receivers);
         this.forks = new Forks(partition);
         this.places = new AccountPlaces(partition);
         this.postings = state.postings;
@@ -111,6 +124,7 @@ public final class Ledger {
         this.purposes = Explained.ROWS.in(source);
         this.quiet = QuietOrder.ROWS.in(source);
         this.channels = state.channels();
+
         this.state = state;
     }
 
@@ -124,8 +138,38 @@ public final class Ledger {
     /** Opens the accounts that do not exist yet. */
     public void open(int tenant, List<String> accounts, Denomination money, Moment moment) {
         for (String account : accounts) {
-            new AccountOrder(tenant, party(account, moment), money.currency()).send(channels, moment);
+            if (isAtomic() && journal.isBookable(tenant, account, money, 0)) {
+                journal.claim(tenant, account, money);
+            } else {
+                new AccountOrder(tenant, party(account, moment), money.currency()).send(channels, moment);
+            }
         }
+    }
+
+    /** Whether the present decision books its postings with its events. */
+    public boolean isAtomic() {
+        return state.rulebook().writes(FORMAT);
+    }
+
+    /** Whether a posting is under way between two accounts of payments. */
+    public boolean hasOrders() {
+        return quiet.count() > 0;
+    }
+
+    /** Takes all existing accounts that may have money of a seller from the clients of the wallet. */
+    void claim(Seller seller) {
+        int tenant = seller.id().tenant();
+        Stream.concat(
+                        accounts(seller).stream(),
+                        Stream.concat(
+                                Stream.of(WRITTEN_OFF + seller.id().sellerId()),
+                                LATER.stream().map(kind -> kind + seller.money().code())))
+                .flatMap(account -> Stream.concat(
+                        Stream.of(account),
+                        Stream.of(Psp.values()).map(psp -> new Accounts(tenant, psp, true).name(account))))
+                .filter(account -> opened.contains(new Opened.Id(tenant, account)))
+                .forEach(account -> journal.claim(tenant, account, seller.money()));
+        accounts(seller).forEach(account -> journal.claim(tenant, account, seller.money()));
     }
 
     /** Starts transfers within one set of accounts. */
@@ -137,7 +181,8 @@ public final class Ledger {
     public void move(Position position, Accounts to, Purpose purpose, Moment moment) {
         Accounts from = position.accounts();
         Entry entry = entry(from, position.money(), purpose, moment);
-        position.balances().forEach((account, amount) -> entry.post(from.name(account), to.name(account), amount));
+        position.balances()
+                .forEach((account, amount) -> entry.post(entry.name(from, account), entry.name(to, account), amount));
     }
 
     /** Transfers with one purpose. Those of an event are numbered from 0. */
@@ -156,21 +201,49 @@ public final class Ledger {
 
         /** Moves an amount; nothing if it is 0, and the other way if it is negative. */
         public Entry move(String from, String to, long amount) {
-            post(accounts.name(from), accounts.name(to), amount);
+            post(name(accounts, from), name(accounts, to), amount);
             return this;
+        }
+
+        private String name(Accounts set, String account) {
+            return account.startsWith(PAYABLE)
+                    ? state.accounts.payableName(set, account.substring(PAYABLE.length()), moment)
+                    : set.name(account);
         }
 
         private void post(String from, String to, long amount) {
             if (amount < 0) {
                 post(to, from, -amount);
-            } else if (amount > 0) {
-                PendingTransfer.Id id = freeId();
-                if (state.serials.isRevised() || state.books.isOpen(accounts.tenant())) {
+            } else if (amount > 0 && !from.equals(to)) {
+                boolean isExplained = state.serials.isRevised() || state.books.isOpen(accounts.tenant());
+                if (isExplained) {
                     openOnce(from);
                     openOnce(to);
+                }
+                PendingTransfer.Id id = freeId();
+                if (isAtomic() && journal.add(id, accounts.tenant(), from, to, amount, money, purpose)) {
+                    dateDebt(from, -amount);
+                    dateDebt(to, amount);
+                    return;
+                }
+
+                if (isExplained) {
                     purposes.put(new Explained(id, purpose));
                 }
                 order(id, from, to, amount, Optional.empty());
+            }
+        }
+
+        /** Notes the time at which a posting makes a seller's payable balance negative, until one ends that. */
+        private void dateDebt(String account, long change) {
+            if (account.startsWith(PAYABLE)) {
+                long after = journal.funds(accounts.tenant(), account).posted();
+                state.sellers
+                        .find(new Seller.Id(accounts.tenant(), account.substring(PAYABLE.length())))
+                        .filter(seller -> seller.psp().isPresent()
+                                && (after < 0 ? after - change >= 0 : seller.debtSinceNanos() != 0))
+                        .ifPresent(seller ->
+                                state.sellers.put(seller.with(seller.paused(), after < 0 ? moment.timeNanos() : 0)));
             }
         }
 
@@ -216,7 +289,8 @@ public final class Ledger {
         }
 
         private boolean isTaken(int index) {
-            return postings.contains(new PendingTransfer.Id(moment.sequence(), index));
+            PendingTransfer.Id id = new PendingTransfer.Id(moment.sequence(), index);
+            return postings.contains(id) || journal.has(id);
         }
 
         /** The plain accounts of a seller were opened with it. */
@@ -229,10 +303,31 @@ public final class Ledger {
         }
     }
 
-    /** Orders a transfer, for the first time or again. */
-    public void send(PendingTransfer posting, Moment moment) {
+    /** Books a posting that the wallet has refused, or orders it again. */
+    public void repeat(PendingTransfer posting, Moment moment) {
+        if (isAtomic()
+                && journal.add(
+                        entry(new Accounts(posting.tenant(), Psp.NONE, false), posting.money(), Purpose.NONE, moment)
+                                .freeId(),
+                        posting.tenant(),
+                        posting.from(),
+                        posting.to(),
+                        posting.amount(),
+                        posting.money(),
+                        purposeOf(posting))) {
+            settle(posting.id(), true, moment);
+        } else {
+            send(posting, moment);
+        }
+    }
+
+    private Purpose purposeOf(PendingTransfer posting) {
+        return purposes.find(posting.id()).map(Explained::purpose).orElse(Purpose.NONE);
+    }
+
+    private void send(PendingTransfer posting, Moment moment) {
         postings.put(posting);
-        Purpose purpose = purposes.find(posting.id()).map(Explained::purpose).orElse(Purpose.NONE);
+        Purpose purpose = purposeOf(posting);
         boolean isQuiet = state.serials.isRevised() && posting.recipient().isEmpty();
         TransferOrder order = new TransferOrder(
                 SETTLE_TRANSFER | (isQuiet ? TransferOrder.QUIET : 0),
@@ -245,7 +340,11 @@ public final class Ledger {
                         .orElse(party(posting.to(), moment)),
                 posting.amount(),
                 posting.money().currency());
-        order.send(channels, moment, purpose.line(), purpose.labels());
+        if (isAtomic()) {
+            order.send(channels, moment, purpose.line(), purpose.labels(), LedgerJournal.OWNERSHIP);
+        } else {
+            order.send(channels, moment, purpose.line(), purpose.labels());
+        }
         if (isQuiet) {
             QuietOrder.Id id = new QuietOrder.Id(order.address(), channels.sent(order.address()));
             quiet.put(new QuietOrder(id, posting.id(), posting.retry().attempts()));
@@ -281,7 +380,7 @@ public final class Ledger {
         return new TransferOrder.Party(stored.accountId(), places.of(tenant, stored));
     }
 
-    private static TransferOrder.Party party(String account, Moment moment) {
+    static TransferOrder.Party party(String account, Moment moment) {
         return new TransferOrder.Party(PREFIX + account, moment.partition());
     }
 

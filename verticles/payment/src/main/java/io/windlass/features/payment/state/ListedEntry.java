@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import java.util.Optional;
 
 /**
@@ -25,7 +26,10 @@ public record ListedEntry(
         HOLDER,
         /** Its session or its transfer has to be looked up. */
         @Code(4)
-        UNKNOWN
+        UNKNOWN,
+        /** Stripe does not have it: the books have raised it. Since format 6. */
+        @Code(5)
+        BOOKS
     }
 
     public boolean isTransfer() {

@@ -9,6 +9,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.Tenant;
 import java.util.ArrayList;
 import java.util.List;
@@ -258,5 +259,9 @@ public record Payment(
         int first = Math.max(0, all.size() - ATTEMPTS_MAX);
         return new Payment(
                 id, buyer, money, now, checkout, orders, List.copyOf(all.subList(first, all.size())), next, hasRates);
+    }
+
+    long lookUpNanos() {
+        return retry().nextNanos();
     }
 }

@@ -8,6 +8,7 @@ import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.StoredCodes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -60,7 +61,7 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
         /** The charge was taken back for good. */
         @Code(10)
         CHARGED_BACK,
-        /** The seller has taken back a refund that it made at the provider. Only the rules of format 5 send it. */
+        /** The seller has taken back a refund that the orderer did not ask for. Since format 5. */
         @Code(11)
         REFUND_REVOKED
     }

@@ -55,7 +55,9 @@ public enum PaymentRejection implements Rejection {
     ENTRY_OF_THIS_TENANT(1_748, 422, Retry.NEVER, "The entry names a payment or payout of this tenant"),
     PAYOUT_SENT(1_755, 409, Retry.NEVER, "The payout is paid, or its transfer may have reached the provider"),
     DEBT_NOT_WAIVABLE(1_756, 422, Retry.NEVER, "No seller is entitled to this money: refund or settle the debt"),
-    DEBT_DIFFERENT(1_757, 409, Retry.NEVER, "The debt has another amount or kind");
+    DEBT_DIFFERENT(1_757, 409, Retry.NEVER, "The debt has another amount or kind"),
+    ENTRY_WITHOUT_MONEY(
+            1_758, 422, Retry.NEVER, "The entry has no money to assign: adjust by a transfer, and accept it");
 
     private final Terms terms;
 

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * @param shares of the orders, by index; empty while all are {@link Share#NONE}
  * @param unreturned the failed refunds that name no order: those of a late charge, and the provider's own
  * @param fee the provider's fees, if they are in the payment's currency
+ * @param revocable the failed refunds of an ordered payment that its orderer has not asked for
  */
 public record PaymentStanding(
         Payment.Id id,
@@ -26,7 +27,8 @@ public record PaymentStanding(
         long fee,
         Failure failure,
         @Since(4) Debts debts,
-        @Since(5) DebtNotes notes) {
+        @Since(5) DebtNotes notes,
+        @Since(6) long revocable) {
     public static final RecordTable<Payment.Id, PaymentStanding> ROWS =
             RecordTable.of("payment-standings", Payment.Id.class, PaymentStanding.class);
 
@@ -62,7 +64,8 @@ public record PaymentStanding(
                 0,
                 new Failure(false, 0, ""),
                 Debts.NONE,
-                new DebtNotes(0, "", 0));
+                new DebtNotes(0, "", 0),
+                0);
     }
 
     public Psp psp() {
@@ -141,24 +144,33 @@ public record PaymentStanding(
     }
 
     public PaymentStanding in(Accounts other) {
-        return new PaymentStanding(id, other, claims, shares, unreturned, fee, failure, debts, notes);
+        return new PaymentStanding(id, other, claims, shares, unreturned, fee, failure, debts, notes, revocable);
     }
 
     public PaymentStanding with(Claims all, List<Share> borne) {
-        return new PaymentStanding(id, accounts, all, borne, unreturned, fee, failure, debts, notes);
+        return new PaymentStanding(id, accounts, all, borne, unreturned, fee, failure, debts, notes, revocable);
     }
 
     public PaymentStanding plus(long moreUnreturned, long moreFee) {
         return new PaymentStanding(
-                id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure, debts, notes);
+                id,
+                accounts,
+                claims,
+                shares,
+                unreturned + moreUnreturned,
+                fee + moreFee,
+                failure,
+                debts,
+                notes,
+                revocable);
     }
 
     public PaymentStanding with(Failure other) {
-        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other, debts, notes);
+        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other, debts, notes, revocable);
     }
 
     public PaymentStanding with(Debts other) {
-        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, failure, other, notes);
+        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, failure, other, notes, revocable);
     }
 
     public PaymentStanding inDebt(long sinceNanos, String cause) {
@@ -171,7 +183,8 @@ public record PaymentStanding(
                 fee,
                 failure,
                 debts,
-                new DebtNotes(sinceNanos, cause, notes.accepted));
+                new DebtNotes(sinceNanos, cause, notes.accepted),
+                revocable);
     }
 
     public PaymentStanding accepting(long amount) {
@@ -184,6 +197,22 @@ public record PaymentStanding(
                 fee,
                 failure,
                 debts,
-                new DebtNotes(notes.sinceNanos, notes.cause, amount));
+                new DebtNotes(notes.sinceNanos, notes.cause, amount),
+                revocable);
+    }
+
+    /** A copy with a further revocable debt. It never exceeds the failed refunds. */
+    public PaymentStanding plusRevocable(long more) {
+        return new PaymentStanding(
+                id,
+                accounts,
+                claims,
+                shares,
+                unreturned,
+                fee,
+                failure,
+                debts,
+                notes,
+                Math.max(0, Math.min(revocable + more, debts.failedOf(0))));
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Fees;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.settlement.Mismatch;
@@ -24,13 +25,16 @@ import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.results.ComputingState;
 import io.windlass.kernel.results.ReleasedRules;
 import io.windlass.kernel.results.Rulebook;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.NameIndex;
+import io.windlass.kernel.table.Rehearsal;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The payments of one partition. */
@@ -121,6 +125,8 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
     public final StuckRows stuck;
     public final Ledger ledger;
     public final Books books;
+    public final SellerAccounts accounts;
+    public final SellerAccounts.OlderSums older;
     public final StripeTables stripe;
     public final ProviderEntries entries;
     public final Records<Payment.Id, PaymentDetails> details;
@@ -143,14 +149,18 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
     }
 
     /** The state; about {@code kept} finished rows of each kind stay in memory. */
-    public Payments(TableSource tables, PaymentSettings settings, int kept, ReleasedRules<Payments> released) {
+    public Payments(
+            TableSource tables,
+            PaymentSettings settings,
+            int kept,
+            ReleasedRules<Payments> released,
+            Function<Payments, SellerAccounts.OlderSums> olderSums) {
         this.archive = ARCHIVE.in(tables);
         this.rulebook = archive.rulebook(released);
-        TableSource source = archive.tables();
+        Rehearsal source = archive.tables();
         this.settings = settings;
         this.sellers = Seller.ROWS.in(source);
-        this.sellersByName =
-                sellers.namedBy(row -> row.id().tenant(), row -> row.id().sellerId());
+        this.sellersByName = Seller.byName(sellers);
         this.closedSellers = Seller.Closed.ROWS.in(source);
         this.payments = Payment.ROWS.in(source);
         this.places = Order.Place.ROWS.in(source);
@@ -172,12 +182,9 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
         this.sessions = StripeSession.ROWS.in(source);
         this.refunding = StripeSession.Refunding.ROWS.in(source);
         this.refundingByTime = refunding.sortedBy(one -> one.retry().nextNanos());
-        this.lookUps = new GroupIndex<>(
-                payments, Payments::lookUpGroup, one -> one.retry().nextNanos());
-        this.paymentsByStatus = new GroupIndex<>(
-                payments, one -> statusGroup(one.id().tenant(), one.status()), Payment::createdAtNanos);
-        this.sellersByCurrency = new GroupIndex<>(
-                sellers, one -> one.id().tenant(), one -> one.money().currency());
+        this.lookUps = new GroupIndex<>(payments, Payments::lookUpGroup, Payment::lookUpNanos);
+        this.paymentsByStatus = new GroupIndex<>(payments, Payments::groupOf, Payment::createdAtNanos);
+        this.sellersByCurrency = Seller.byCurrency(sellers);
         this.sellersByPayout = PayoutSchedule.index(sellers);
         this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
         this.payoutsByTime = payouts.sortedBy(Payout::dueNanos);
@@ -196,6 +203,8 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
         this.refundsByTime = new GroupIndex<>(ours, Payments::refundGroup, SettlementItem::timeNanos);
         this.disputesByTime = disputes.sortedBy(one -> one.retry().nextNanos());
         this.sandboxChargesByTime = sandboxCharges.sortedBy(SandboxCharge::dueNanos);
+        this.accounts = new SellerAccounts(this);
+        this.older = olderSums.apply(this);
         this.stuck = new StuckRows(this);
         new FinishedRows(this).declare(kept);
     }
@@ -208,6 +217,11 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
     @Override
     public Rulebook rulebook() {
         return rulebook;
+    }
+
+    @Override
+    public List<Event<Payments>> foreignEvents(Moment next) {
+        return ledger.journal.events(next);
     }
 
     /** The arithmetic of fees that is in force. */
@@ -359,18 +373,6 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
                 Retry.now(moment.timeNanos())));
     }
 
-    /** The data of the checkout page. */
-    public CheckoutView view(Payment payment, Moment moment) {
-        String url = sessions.find(payment.id()).map(StripeSession::url).orElse("");
-        return new CheckoutView(
-                payment,
-                shown(payment, moment.position()),
-                url,
-                risks.reviews.contains(payment.id()),
-                details(payment.id()),
-                sessions.contains(payment.id()));
-    }
-
     /** A payment as clients see it. */
     public Payment.Shown shown(Payment payment, String position) {
         return PaymentView.of(
@@ -380,6 +382,10 @@ public final class Payments implements ChannelState, ArchiveState, ComputingStat
     /** The group of {@link #paymentsByStatus}. */
     public static long statusGroup(int tenant, Payment.Status status) {
         return (long) tenant << Byte.SIZE | status.code();
+    }
+
+    private static long groupOf(Payment payment) {
+        return statusGroup(payment.id().tenant(), payment.status());
     }
 
     private static long lookUpGroup(Payment payment) {

@@ -9,6 +9,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.Tenant;
 import java.util.Optional;
 
@@ -117,21 +118,17 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
                         .isPresent();
     }
 
-    /** The reason to hold a payout that the books cover, but that has overdrawn the seller's account in the wallet. */
-    public Optional<String> shortfall(Payments state) {
+    /** The reason why a payout waits for its seller's account in the wallet. */
+    public Optional<String> blockage(Payments state) {
         PayoutStanding standing = state.books.standing(id);
         if (!isWaiting() || standing.isManual() || state.postings.contains(posting())) {
             return Optional.empty();
         }
-        String account = Ledger.PREFIX + standing.accounts().name(Ledger.PAYABLE + sellerId);
-        long posted = state.ledger.receivers.posted(id.tenant(), account);
-        return posted >= 0
-                        || state.books.free(
-                                        state.seller(this), standing.accounts().psp())
-                                < 0
-                ? Optional.empty()
-                : Optional.of("held while " + account + " lacks "
-                        + state.seller(this).money().format(-posted) + ": see /v1/audit/payments");
+        return state.accounts
+                        .payable(state.seller(this), standing.accounts().psp())
+                        .isFrozen()
+                ? Optional.of("held while the seller's payable account is frozen")
+                : state.older.shortfall(this);
     }
 
     /** Whether it is open, and no request for its transfer can be under way. */
@@ -186,7 +183,7 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
                 status,
                 state.entries.holds(this)
                         ? Optional.of("held by an open entry: see /v1/psp/entries?status=OPEN")
-                        : shortfall(state)
+                        : blockage(state)
                                 .or(() -> open.flatMap(StripeRequest::lastResult))
                                 .or(() -> OptionalText.of(reason)),
                 open.flatMap(StripeRequest::retryAt),

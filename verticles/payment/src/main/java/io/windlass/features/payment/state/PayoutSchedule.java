@@ -4,17 +4,20 @@ import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.archive.GroupIndex;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The automatic payouts of a seller.
  *
  * @param nextNanos the time of the next run
- * @param delayed the deliveries of format 4 that wait for their day, one sum a day
+ * @param delayed the deliveries on the terms of 0.4.0 that wait for their day, one sum a day
  * @param refusal the reason why the last run, or its payout, has failed
  */
 public record PayoutSchedule(
@@ -106,6 +109,20 @@ public record PayoutSchedule(
     /** A copy that runs at {@code nanos} at the latest. */
     public PayoutSchedule dueBy(long nanos, Optional<String> refused) {
         return new PayoutSchedule(timing, Math.min(nextNanos, nanos), delayed, refused);
+    }
+
+    /** A copy whose runs leave a further delivery until its delay has ended, as the terms of 0.4.0 have it. */
+    public PayoutSchedule delaying(long amount, long nowNanos) {
+        Map<Long, Long> byDay = new TreeMap<>();
+        delayed.stream().filter(one -> one.untilNanos > nowNanos).forEach(one -> byDay.put(one.untilNanos, one.amount));
+        byDay.merge(timing.delayEnd(nowNanos), amount, Long::sum);
+        return new PayoutSchedule(
+                timing,
+                nextNanos,
+                byDay.entrySet().stream()
+                        .map(day -> new Delayed(day.getKey(), day.getValue()))
+                        .toList(),
+                refusal);
     }
 
     /** The payable money that a run leaves. */

@@ -6,6 +6,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.archive.GroupIndex;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -87,6 +88,29 @@ public final class ProviderEntries {
         }
     }
 
+    /**
+     * Adds an open entry that the provider does not have. Called by events of format 6 only.
+     *
+     * @param booking UNALLOCATED if that account has its amount, or ALLOCATED if it only awaits an operator's word
+     */
+    public void raise(
+            StripeFeed.Id feed,
+            String id,
+            BalanceEntry.Amount amount,
+            ProviderEntry.Booking booking,
+            List<String> sellerIds,
+            String reason,
+            Moment moment) {
+        BalanceEntry entry = new BalanceEntry(
+                id, BalanceEntry.Kind.OTHER, amount, 0, new BalanceEntry.Origin("", "", amount, List.of()));
+        put(new ProviderEntry(
+                new ProviderEntry.Id(feed.tenant(), id),
+                feed.psp(),
+                new ListedEntry(entry, moment.timeNanos(), ListedEntry.Owner.BOOKS, "", "", ""),
+                booking,
+                new ProviderEntry.Match(ProviderEntry.Status.OPEN, "", "", sellerIds, reason)));
+    }
+
     /** Whether another tenant of this partition has booked an entry that no node has caused. */
     public boolean isBookedByOther(ProviderEntry.Id id) {
         return state.stripe.isBooked(StripeFeed.Id.ANY, id.entryId())
@@ -117,7 +141,9 @@ public final class ProviderEntries {
     private void count(ProviderEntry entry, int more) {
         if (entry.isOpen()) {
             count(Subject.ALL.of(entry.feed(), ""), more);
-            entry.match().sellerIds().forEach(id -> count(Subject.SELLER.of(entry.feed(), id), more));
+            entry.match().sellerIds().stream()
+                    .filter(any -> entry.holdsSellers())
+                    .forEach(id -> count(Subject.SELLER.of(entry.feed(), id), more));
             if (!entry.listed().destination().isEmpty()) {
                 count(Subject.DESTINATION.of(entry.feed(), entry.listed().destination()), more);
             }
@@ -149,16 +175,18 @@ public final class ProviderEntries {
         return sum[0];
     }
 
-    /** Whether an open entry names the seller or the connected account of a transfer that has not left. */
+    /** Whether an open entry names the seller or the connected account of a payout that has not left. */
     public boolean holds(Payout payout) {
         if (counts.count() == 0 || payout.dueNanos() == Retry.NEVER) {
             return false;
         }
         StripeFeed.Id feed = state.stripe.feed(payout.id());
+        if (counts.contains(Subject.SELLER.of(feed, payout.sellerId()))) {
+            return !state.books.standing(payout.id()).isManual();
+        }
         return state.transfers
                 .find(payout.id())
-                .filter(transfer -> counts.contains(Subject.SELLER.of(feed, payout.sellerId()))
-                        || counts.contains(Subject.DESTINATION.of(feed, transfer.destination()))
+                .filter(transfer -> counts.contains(Subject.DESTINATION.of(feed, transfer.destination()))
                         || counts.contains(Subject.DESTINATION.of(
                                 feed,
                                 StripeTransfer.destination(

@@ -7,6 +7,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.Tenant;
 import java.util.List;
 
@@ -59,7 +60,10 @@ public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking,
         ALLOCATED,
         /** It is in a seller's payable balance. */
         @Code(4)
-        PAYABLE
+        PAYABLE,
+        /** It is of a charge that no node has caused. Since format 6. */
+        @Code(5)
+        INCOME
     }
 
     /** The subjects of an entry. Missing ones are empty. */
@@ -144,8 +148,17 @@ public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking,
         return booking != Booking.NONE;
     }
 
+    public boolean isOfNoPayment() {
+        return booking == Booking.UNALLOCATED || booking == Booking.INCOME;
+    }
+
     public boolean isOpen() {
         return match.status == Status.OPEN;
+    }
+
+    /** Whether it holds the payouts of the sellers that it names. Money that the books may owe them does not. */
+    boolean holdsSellers() {
+        return listed.owner() != ListedEntry.Owner.BOOKS || booking != Booking.UNALLOCATED || gross().units() < 0;
     }
 
     /** Whether news of its payment or payout may still explain it. */

@@ -9,8 +9,11 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.record.archive.GroupIndex;
+import io.windlass.kernel.table.NameIndex;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,22 +23,22 @@ import java.util.Optional;
  * A seller.
  *
  * @param fee the fee rate in hundredths of a percent
- * @param pending paid by buyers, and not delivered or still delayed
- * @param payable delivered, less the fee
- * @param paidOut the sum of completed payouts, less their reversed parts
+ * @param olderPending with the next two, its {@link Sums} up to format 5; all 0 once it has {@code psp}
  * @param unpaidSinceNanos the first run of its schedule whose money it still lacks; 0 if there is none
  * @param frozenFee the rate when format 5 began, for orders that lack their own; empty while it is {@code fee}
  * @param paused the delayed sums of its last schedule, which the next one takes over
  * @param debtSinceNanos the time since which {@code payable} is negative; 0 if it is not, or was in format 4
+ * @param psp the provider whose money its plain payable account has; empty until its money is in the ledger alone
+ * @param hasOlderTerms whether it keeps the terms of 0.4.0
  */
 public record Seller(
         Id id,
         String name,
         Denomination money,
         int fee,
-        long pending,
-        long payable,
-        long paidOut,
+        long olderPending,
+        long olderPayable,
+        long olderPaidOut,
         @Since(4) Optional<PayoutSchedule> schedule,
         @Since(5) long unpaidSinceNanos,
         @Since(5) Optional<Integer> frozenFee,
@@ -43,7 +46,9 @@ public record Seller(
         @Since(5) @Property(max = PayoutSchedule.DELAY_DAYS_MAX + 2)
         List<PayoutSchedule.Delayed> paused,
 
-        @Since(5) long debtSinceNanos) {
+        @Since(5) long debtSinceNanos,
+        @Since(6) Optional<Psp> psp,
+        @Since(6) boolean hasOlderTerms) {
     public static final RecordTable<Id, Seller> ROWS = RecordTable.of("sellers", Id.class, Seller.class);
 
     /** Half of the 64-bit range; the other half is headroom for open payments. */
@@ -51,6 +56,29 @@ public record Seller(
 
     /** The highest amount, so that fees and sums are exact. */
     public static final long AMOUNT_MAX = 100_000_000_000_000L;
+
+    /** The name of the terms that {@link #hasOlderTerms} keeps. */
+    public static final String OLDER_TERMS = "0.4.0";
+
+    /**
+     * The money of a seller at one provider, in minor units.
+     *
+     * @param pending paid by buyers, and not delivered or still delayed
+     * @param payable delivered, less the fee and the payouts, with all adjustments
+     * @param paidOut the sum of completed payouts, less their reversed parts
+     */
+    public record Sums(long pending, long payable, long paidOut) {
+        public static final Sums NONE = new Sums(0, 0, 0);
+
+        /** Whether another payment could bring it beyond 64 bits. */
+        public boolean isFull() {
+            return Math.max(pending, 0) > MONEY_MAX - Math.max(payable, 0);
+        }
+
+        public Sums plus(Sums more) {
+            return new Sums(pending + more.pending, payable + more.payable, paidOut + more.paidOut);
+        }
+    }
 
     /** Names a seller. */
     public record Id(
@@ -78,12 +106,23 @@ public record Seller(
             @Property("Whether new payments are refused.") boolean closed,
 
             @Since(4) @Property(value = "The schedule of its payouts.", omitted = true)
-            Optional<PayoutSchedule.Timing> schedule)
+            Optional<PayoutSchedule.Timing> schedule,
+
+            @Since(6) @Property(value = "The release whose terms it keeps.", example = OLDER_TERMS, omitted = true)
+            Optional<String> terms)
             implements RecordDocument {}
 
     /** Marks a seller that takes no new payments. */
     public record Closed(Id id) {
         public static final RecordTable<Id, Closed> ROWS = RecordTable.of("closed-sellers", Id.class, Closed.class);
+    }
+
+    static NameIndex<Seller> byName(Records<Id, Seller> sellers) {
+        return sellers.namedBy(row -> row.id.tenant(), row -> row.id.sellerId());
+    }
+
+    static GroupIndex<Seller> byCurrency(Records<Id, Seller> sellers) {
+        return new GroupIndex<>(sellers, one -> one.id.tenant(), one -> one.money.currency());
     }
 
     /** A seller as a GET answers with it. */
@@ -159,15 +198,16 @@ public record Seller(
                 BigDecimal.valueOf(fee, 2).stripTrailingZeros().toPlainString(),
                 OptionalText.of(stripeAccount),
                 isClosed,
-                schedule.map(PayoutSchedule::timing));
+                schedule.map(PayoutSchedule::timing),
+                Optional.of(OLDER_TERMS).filter(any -> hasOlderTerms));
     }
 
-    /** The balances at the provider {@code psp}, with those at the others beside them. */
-    public Balance balance(Books books, Psp psp, String position) {
+    /** The balances at the provider {@code shown}, with those at the others beside them. */
+    public Balance balance(Books books, Psp shown, String position) {
         List<OtherBalance> others = new ArrayList<>();
         for (Psp other : Psp.values()) {
-            Seller there = books.at(this, other);
-            if (other != psp && books.isOpen(id.tenant()) && (there.pending | there.payable | there.paidOut) != 0) {
+            Sums there = books.at(this, other);
+            if (other != shown && books.isOpen(id.tenant()) && !there.equals(Sums.NONE)) {
                 others.add(new OtherBalance(
                         other.shown(),
                         Ledger.PREFIX + books.accounts(id.tenant(), other).name(""),
@@ -176,41 +216,42 @@ public record Seller(
                         money.format(there.paidOut)));
             }
         }
-        Seller here = books.at(this, psp);
+        Sums here = books.at(this, shown);
         return new Balance(
                 id,
                 money.code(),
                 money.format(here.pending),
                 money.format(here.payable),
                 money.format(here.paidOut),
-                money.format(books.balance(id, psp).disputed()),
-                psp.shown(),
+                money.format(books.balance(id, shown).disputed()),
+                shown.shown(),
                 others,
                 position,
-                money.format(books.balance(id, psp).held()),
+                money.format(books.balance(id, shown).held()),
                 schedule.map(PayoutSchedule::nextNanos),
-                money.format(books.payingOut(id, psp)));
+                money.format(books.payingOut(id, shown)));
     }
 
-    /** Whether another payment could bring its money beyond 64 bits. */
-    public boolean isFull() {
-        return Math.max(pending, 0) > MONEY_MAX - Math.max(payable, 0);
+    public Sums older() {
+        return new Sums(olderPending, olderPayable, olderPaidOut);
     }
 
-    public Seller plus(long morePending, long morePayable, long morePaidOut) {
+    public Seller with(Sums sums, Optional<Psp> plain) {
         return new Seller(
                 id,
                 name,
                 money,
                 fee,
-                pending + morePending,
-                payable + morePayable,
-                paidOut + morePaidOut,
+                sums.pending,
+                sums.payable,
+                sums.paidOut,
                 schedule,
                 unpaidSinceNanos,
                 frozenFee,
                 paused,
-                payable + morePayable < 0 ? debtSinceNanos : 0);
+                debtSinceNanos,
+                plain,
+                hasOlderTerms);
     }
 
     public Seller with(Optional<PayoutSchedule> other) {
@@ -219,7 +260,20 @@ public record Seller(
 
     public Seller with(Optional<PayoutSchedule> other, long sinceNanos) {
         return new Seller(
-                id, name, money, fee, pending, payable, paidOut, other, sinceNanos, frozenFee, paused, debtSinceNanos);
+                id,
+                name,
+                money,
+                fee,
+                olderPending,
+                olderPayable,
+                olderPaidOut,
+                other,
+                sinceNanos,
+                frozenFee,
+                paused,
+                debtSinceNanos,
+                psp,
+                hasOlderTerms);
     }
 
     public Seller withTerms(String newName, int newFee, Optional<Integer> frozen) {
@@ -228,14 +282,34 @@ public record Seller(
                 newName,
                 money,
                 newFee,
-                pending,
-                payable,
-                paidOut,
+                olderPending,
+                olderPayable,
+                olderPaidOut,
                 schedule,
                 unpaidSinceNanos,
                 frozen,
                 paused,
-                debtSinceNanos);
+                debtSinceNanos,
+                psp,
+                hasOlderTerms);
+    }
+
+    public Seller withOlderTerms(boolean keeps) {
+        return new Seller(
+                id,
+                name,
+                money,
+                fee,
+                olderPending,
+                olderPayable,
+                olderPaidOut,
+                schedule,
+                unpaidSinceNanos,
+                frozenFee,
+                paused,
+                debtSinceNanos,
+                psp,
+                keeps);
     }
 
     public Seller with(List<PayoutSchedule.Delayed> delayed, long debtNanos) {
@@ -244,14 +318,16 @@ public record Seller(
                 name,
                 money,
                 fee,
-                pending,
-                payable,
-                paidOut,
+                olderPending,
+                olderPayable,
+                olderPaidOut,
                 schedule,
                 unpaidSinceNanos,
                 frozenFee,
                 delayed,
-                debtNanos);
+                debtNanos,
+                psp,
+                hasOlderTerms);
     }
 
     /** A copy that is unpaid since {@code nanos}, unless it was already. */

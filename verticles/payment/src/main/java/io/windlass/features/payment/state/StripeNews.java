@@ -4,13 +4,15 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A checkout session of Stripe, from an answer or a message. Members that are missing are empty.
  *
  * @param isPaid whether the buyer has paid
  * @param isExpired whether the session can no longer be paid
- * @param isComplete whether the buyer has left the page; a bank debit is paid days later
+ * @param isComplete whether the buyer has left the page and has nothing more to do, such as paying a voucher; a
+ *     bank debit is paid days later
  */
 public record StripeNews(
         String sessionId,
@@ -36,13 +38,18 @@ public record StripeNews(
                 id(session, "payment_intent") + id(intent, "id"),
                 session.text("payment_status").orElse("").equals("paid"),
                 status.equals("expired") || hasFailed,
-                status.equals("complete"));
+                status.equals("complete") && !intent.text("status").equals(Optional.of("requires_action")));
     }
 
     /** Whether a payment intent that the buyer has confirmed has failed. */
     public static boolean isFailed(JsonMembers intent) {
         return List.of("requires_payment_method", "canceled")
                 .contains(intent.text("status").orElse(""));
+    }
+
+    /** The same session in a webhook, where only a look-up of its intent tells a debit from an unpaid voucher. */
+    public StripeNews unconfirmed() {
+        return new StripeNews(sessionId, url, intent, isPaid, isExpired, isComplete && (isPaid || intent.isEmpty()));
     }
 
     /** The same session after its delayed payment has failed. */

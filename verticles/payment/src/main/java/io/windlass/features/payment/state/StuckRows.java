@@ -1,10 +1,17 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.kernel.record.OverdueCount;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.PartialIndex;
+import io.windlass.kernel.record.RecordFollower;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The committed rows that may need an operator, by id. */
@@ -19,7 +26,7 @@ public final class StuckRows {
     public final PartialIndex<PendingTransfer> postings;
     public final PartialIndex<PaymentStanding> debts;
     public final PartialIndex<Seller> schedules;
-    public final PartialIndex<Seller> debtors;
+    public final Debtors debtors;
     public final PartialIndex<Dispute> disputes;
     final PartialIndex<Payout> payoutsBySeller;
 
@@ -71,11 +78,8 @@ public final class StuckRows {
                 one -> one.schedule().flatMap(PayoutSchedule::refusal).isPresent(),
                 one -> one.id().tenant(),
                 one -> one.id().sellerId());
-        this.debtors = new PartialIndex<>(
-                state.sellers,
-                one -> one.payable() < 0,
-                one -> one.id().tenant(),
-                one -> one.id().sellerId());
+        this.debtors = new Debtors(state);
+        state.sellers.follow(debtors);
         this.disputes = new PartialIndex<>(
                 state.disputes,
                 Dispute::isUndecided,
@@ -83,14 +87,73 @@ public final class StuckRows {
                 one -> one.id().disputeId());
     }
 
-    /** The last id of the page after {@code cursor}; empty if that page is the last. */
-    public Optional<String> pageEnd(int tenant, Optional<String> cursor, int limit) {
-        List<String> ids = Stream.of(
-                        payments, sessions, refunding, unreturned, payouts, postings, debts, schedules, debtors)
-                .flatMap(index -> index.names(tenant, cursor, limit + 1))
+    /** The last id of the page after {@code cursor} that also has {@code sellerIds}; empty if that page is the last. */
+    public Optional<String> pageEnd(int tenant, Optional<String> cursor, int limit, Stream<String> sellerIds) {
+        List<String> ids = Stream.concat(
+                        sellerIds,
+                        Stream.of(payments, sessions, refunding, unreturned, payouts, postings, debts, schedules)
+                                .flatMap(index -> index.names(tenant, cursor, limit + 1)))
                 .distinct()
                 .sorted()
                 .toList();
         return Pages.next(ids, limit, id -> id);
+    }
+
+    /**
+     * Finds the sellers with a negative payable balance. A transfer changes no row of payments, so it reads all
+     * accounts.
+     */
+    public static final class Debtors implements RecordFollower<Seller> {
+        private static final int ENTRY_BYTES = 112;
+
+        private final Payments state;
+        private final Map<Integer, Watched> byRow = new HashMap<>();
+
+        /** The name hash of a payable account; empty while the seller keeps its own sum. */
+        private record Watched(int tenant, Optional<Id128> account, long olderPayable) {}
+
+        private Debtors(Payments state) {
+            this.state = state;
+        }
+
+        /** The debtors of the tenants that meet a condition. */
+        public Stream<Seller> of(IntPredicate tenants) {
+            return IntStream.range(0, (int) state.sellers.count())
+                    .filter(row -> {
+                        Watched one = byRow.computeIfAbsent(row, this::watch);
+                        return tenants.test(one.tenant)
+                                && one.account
+                                                .flatMap(state.ledger.receivers::find)
+                                                .map(Receivers.Funds::posted)
+                                                .orElse(one.olderPayable)
+                                        < 0;
+                    })
+                    .mapToObj(state.sellers::at);
+        }
+
+        private Watched watch(int row) {
+            Seller seller = state.sellers.at(row);
+            Seller.Id id = seller.id();
+            return new Watched(
+                    id.tenant(),
+                    seller.psp()
+                            .map(any -> Receivers.name(id.tenant(), Ledger.PREFIX + Ledger.PAYABLE + id.sellerId())),
+                    seller.older().payable());
+        }
+
+        @Override
+        public void leaves(int row, Seller seller) {
+            byRow.remove(row);
+        }
+
+        @Override
+        public void enters(int row, Seller seller) {
+            // Its id cannot be read yet.
+        }
+
+        @Override
+        public long memoryBytes() {
+            return state.sellers.count() * ENTRY_BYTES;
+        }
     }
 }

@@ -223,10 +223,10 @@ final class StripeObjects {
         };
     }
 
-    /** The state of a dispute that has moved money, which its status may not show yet. */
+    /** The state of a dispute that has taken money, which its status may not show yet. */
     private static ProviderReport moved(ProviderReport dispute, long gross) {
         if (gross >= 0) {
-            return gross == 0 ? dispute : dispute.as(ProviderReport.Kind.DISPUTE_WON);
+            return dispute;
         }
         return switch (dispute.kind()) {
             case DISPUTE_INQUIRY -> dispute.as(ProviderReport.Kind.DISPUTE_OPEN);

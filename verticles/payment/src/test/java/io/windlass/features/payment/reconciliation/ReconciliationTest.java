@@ -138,6 +138,7 @@ class ReconciliationTest {
 
     @Test
     void aRunFindsAForeignTransferAndCorrectsItOnce() {
+        shop = Shop.inFormat(5, PaymentSettings.Stripe.NONE);
         shop.sell("p-1", "o-1");
         shop.book();
         new Requests<>(shop.node, shop.node.wallet)
@@ -300,6 +301,7 @@ class ReconciliationTest {
 
     @Test
     void aRunTakesAllPagesOfTheAudit() {
+        shop = Shop.inFormat(5, PaymentSettings.Stripe.NONE);
         for (int i = 0; i < 51; i++) {
             shop.call("PUT /v1/sellers/{seller_id}", "seller_id", "t" + i, "name", "T", "currency", "USD");
             shop.book();

@@ -5,22 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.Shop;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.PaymentSettings.Stripe;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the balances of sellers and the notifications of shops. */
 class SellersTest {
-    private final Shop shop = new Shop(Stripe.NONE);
+    private Shop shop = new Shop(Stripe.NONE);
 
     @Test
     void anOrderKeepsTheFeeOfItsSale() {
@@ -34,7 +32,8 @@ class SellersTest {
     }
 
     @Test
-    void aPayoutIsNotPaidBeforeTheWalletHasMovedItsMoney() {
+    void inFormat5APayoutIsNotPaidBeforeTheWalletHasMovedItsMoney() {
+        shop = Shop.inFormat(5, PaymentSettings.Stripe.NONE);
         shop.sell("p-1", "o-1");
         shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
         shop.call("POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00");
@@ -45,24 +44,11 @@ class SellersTest {
 
     @Test
     void aSellerTakesNoMoreMoneyThanCanBeCounted() {
-        Denomination dollar = new Denomination(1, "USD", 2);
-        Seller seller = new Seller(
-                new Seller.Id(0, "s1"),
-                "Books",
-                dollar,
-                0,
-                0,
-                0,
-                0,
-                Optional.empty(),
-                0,
-                Optional.empty(),
-                List.of(),
-                0);
+
         long half = Long.MAX_VALUE / 2;
-        assertFalse(seller.plus(half - 5, 5, 0).isFull());
-        assertTrue(seller.plus(half - 5, 6, 0).isFull());
-        assertFalse(seller.plus(half, -6, 0).isFull());
+        assertFalse(new Seller.Sums(half - 5, 5, 0).isFull());
+        assertTrue(new Seller.Sums(half - 5, 6, 0).isFull());
+        assertFalse(new Seller.Sums(half, -6, 0).isFull());
     }
 
     @Test

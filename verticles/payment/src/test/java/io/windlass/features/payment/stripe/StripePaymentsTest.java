@@ -27,6 +27,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Payments whose buyers pay at Stripe, which answers late, refuses, or says nothing. */
 class StripePaymentsTest {
@@ -183,6 +185,19 @@ class StripePaymentsTest {
         assertHas(shop.show("p-1"), "FAILED");
     }
 
+    @ParameterizedTest
+    @CsvSource({"requires_action, false", "processing, true"})
+    void aCompletePageIsADebitOnlyOnceItsIntentIsProcessing(String intent, boolean isDebit) {
+        StripeNews news = StripeNews.of(new JsonMembers(
+                Map.of("id", "cs_1", "status", "complete", "payment_intent", Map.of("id", "pi_1", "status", intent))));
+        shop.open("p-1", "o-1");
+        news("p-1", news.unconfirmed());
+        assertHas(shop.show("p-1"), "REQUIRES_ACTION");
+
+        answer("p-1", true, false, news);
+        assertHas(shop.show("p-1"), isDebit ? "PROCESSING" : "REQUIRES_ACTION");
+    }
+
     @Test
     void aPendingRefundIsLookedUpUntilItSucceeds() {
         shop.open("p-1", "o-1");
@@ -241,8 +256,8 @@ class StripePaymentsTest {
     void theStuckRefundOfALateChargeCanBeRepeated() {
         shop.open("p-1", "o-1", "o-2");
         cancel("p-1");
+        String refund = "late-" + (shop.node.log().size() + 2);
         news("p-1", PAID);
-        String refund = "late-" + shop.node.log().size();
         shop.pass(Duration.ofDays(1));
         shop.answer("refund", CallResult.failed("lost"));
         assertHas(shop.call("GET /v1/payments/stuck"), refund, "'order_id':'o-1','amount':'60.00'");

@@ -182,6 +182,7 @@ public sealed interface AccountEvent extends WalletEvent {
         public void evolve(Wallets state, Moment moment) {
             Changed.super.evolve(state, moment);
             state.makeCustomer(change.handle());
+            FormerExternals.of(state).add(change.handle(), moment.sequence());
         }
 
         @Override

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** The endpoint for atomic groups of transfers and steps of holds. */
 final class GroupEndpoint {
-    private static final Field<List<LegsType.Wanted>> LEGS = Field.body(
+    static final Field<List<LegsType.Wanted>> LEGS = Field.body(
             "legs",
             new LegsType(),
             "[{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","

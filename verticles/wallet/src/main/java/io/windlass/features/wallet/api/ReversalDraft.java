@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.Transaction;
 import io.windlass.features.wallet.history.TransferSearch;
 import io.windlass.features.wallet.history.WantedPayment;
@@ -9,8 +8,6 @@ import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Remark;
-import io.windlass.features.wallet.ledger.Reversal;
-import io.windlass.features.wallet.ledger.Reversals.RefundedPayment;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -18,9 +15,9 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
-import io.windlass.features.wallet.orders.OwnedNames;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.standing.Stripe;
+import io.windlass.features.wallet.standing.TransferOwner;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
@@ -31,7 +28,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -48,18 +44,6 @@ import java.util.function.Function;
 
 /** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
 final class ReversalDraft {
-    private static final Malformed ORDERED = new Malformed(
-            FieldType.INVALID_FIELD,
-            ForcedReversal.FIELD.name(),
-            "this transfer belongs to a stay or a payment, which keeps its own books:"
-                    + " cancel or refund that instead, or reverse a part of a guest's payment as goodwill."
-                    + " force corrects only the accounts");
-
-    private static final Malformed DEDUCTED = new Malformed(
-            FieldType.INVALID_FIELD,
-            ForcedReversal.FIELD.name(),
-            "a stay has deducted this reversal from a refund, so the guest would lose that part of the refund."
-                    + " force corrects only the accounts");
 
     private final Request request;
     private final int tenant;
@@ -71,6 +55,7 @@ final class ReversalDraft {
     private final int marks;
 
     private int partitions;
+    private Optional<TransferOwner> owner = Optional.empty();
 
     /** The day on which the original counts, once it has been found. */
     private LocalDate originalDay = LocalDate.MIN;
@@ -105,9 +90,7 @@ final class ReversalDraft {
 
     private Step<Wallets, Answer> begin(WantedPayment wanted, int count) {
         partitions = count;
-        return new TransferSearch<>(
-                        wanted, new ReadPaid(), paid -> unlessOrdered(paid, count), Optional.of(this::ofParts))
-                .begin(count);
+        return new TransferSearch<>(wanted, new ReadPaid(), this::unlessOwned, Optional.of(this::ofParts)).begin(count);
     }
 
     /**
@@ -138,41 +121,16 @@ final class ReversalDraft {
         }
     }
 
-    /** Finds the minor units of a payment's reversals that its stay has not deducted; no limit if it knows of none. */
-    private record FindUndeducted(Reversal.Id payment, Id128 hotel) implements RowLookup<Wallets, Long> {
-        @Override
-        public Long read(Wallets state, Moment now) {
-            RefundedPayment sums = new RefundedPayment(state.reversals(), payment, hotel);
-            return sums.reported() == 0 ? Long.MAX_VALUE : sums.reversed() - sums.reported();
+    private Step<Wallets, Answer> unlessOwned(Optional<Paid> paid) {
+        if (paid.isEmpty()) {
+            return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
-    }
-
-    private Step<Wallets, Answer> unlessOrdered(Optional<Paid> paid, int partitions) {
-        if (paid.isEmpty() || ForcedReversal.isWanted(request)) {
-            return ofTransfer(paid);
-        }
-        Transfer transfer = paid.get().transfer;
-        long wanted = wantedUnits(paid.get());
-        if (OwnedNames.isOrdered(transfer) && (wanted == transfer.amount() || OwnedNames.isInternal(transfer))) {
-            return refuseUnlessRetry(paid.get(), partitions, ORDERED);
-        }
-
-        String payer = transfer.from().text();
-        Optional<Note.Original> payment = transfer.note().original();
-        if (payment.isEmpty() || !payer.startsWith(RefundedPayment.HOTEL)) {
-            return ofTransfer(paid);
-        }
-        FindUndeducted find = new FindUndeducted(
-                Reversal.Id.of(transfer, payment.get()), transfer.from().name());
-        return Plan.read(Catalog.of(request).route(tenant, payer), find)
-                .then(free -> wanted > free ? refuseUnlessRetry(paid.get(), partitions, DEDUCTED) : ofTransfer(paid));
-    }
-
-    /** The request may have passed earlier, or in an earlier version, so a retry still gets its first answer. */
-    private Step<Wallets, Answer> refuseUnlessRetry(Paid paid, int partitions, Malformed refusal) {
-        return new RemotePayers.FindUse(paid.transfer.to().name(), id.value())
-                .inAny(partitions)
-                .then(isRetry -> isRetry ? ofTransfer(Optional.of(paid)) : Plan.refuse(refusal));
+        return new OwnedReversal(request, id, partitions)
+                .admit(paid.get().transfer, wantedUnits(paid.get()))
+                .then(found -> {
+                    owner = found;
+                    return ofTransfer(paid.get());
+                });
     }
 
     /** The minor units that the request reverses at most; 0 if its amount is malformed. */
@@ -184,17 +142,15 @@ final class ReversalDraft {
         return units instanceof Read.Good<Long> good ? good.value() : 0;
     }
 
-    private Step<Wallets, Answer> ofTransfer(Optional<Paid> paid) {
-        if (paid.isEmpty()) {
-            return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
-        }
+    private Step<Wallets, Answer> ofTransfer(Paid paid) {
+
         if (leg.orElse(0L) != 0 || amounts.size() > 1) {
             return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
         }
-        Transfer transfer = paid.get().transfer;
-        originalDay = dayOf(transfer, paid.get().bookedAtNanos);
+        Transfer transfer = paid.transfer;
+        originalDay = dayOf(transfer, paid.bookedAtNanos);
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
-        return single(transfer, paid.get().money, reversed, reversal -> route(paid.get(), reversal));
+        return single(transfer, paid.money, reversed, reversal -> route(paid, reversal));
     }
 
     /** Money goes back through the stripes of the partition that has the original. */
@@ -268,9 +224,10 @@ final class ReversalDraft {
                 Note.ofTransfer(request, List.of())
                         .datedBy(request)
                         .marked(marks)
+                        .ownedBy(owner)
                         .reversing(Optional.of(reversed)));
         return submit(
-                reversal,
+                List.of(reversal),
                 GuardedRequest.of(
                         Catalog.of(request),
                         reversal,
@@ -304,7 +261,7 @@ final class ReversalDraft {
             }
         }
         return submit(
-                legs.get(0),
+                legs,
                 new GroupIntent(
                                 Catalog.of(request),
                                 id,
@@ -320,8 +277,14 @@ final class ReversalDraft {
                 .orElse(LocalDate.ofInstant(Instant.EPOCH.plusNanos(bookedAtNanos), ZoneOffset.UTC));
     }
 
+    private Step<Wallets, Answer> submit(List<Transfer> legs, Verb.Intent<Wallets> intent) {
+        return new OwnedReversal(request, id, partitions)
+                .checkAccounts(legs, original)
+                .then(() -> submitIfDated(legs.get(0), intent));
+    }
+
     /** Refuses a value date before that of the original, unless an earlier release has booked it. */
-    private Step<Wallets, Answer> submit(Transfer first, Verb.Intent<Wallets> intent) {
+    private Step<Wallets, Answer> submitIfDated(Transfer first, Verb.Intent<Wallets> intent) {
         if (first.note().valueDate().filter(originalDay::isAfter).isEmpty()) {
             return Plan.submit(intent);
         }

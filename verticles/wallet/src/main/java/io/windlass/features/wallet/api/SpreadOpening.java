@@ -10,7 +10,6 @@ import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.Prefixes;
 import io.windlass.features.wallet.ledger.SpreadPrefix;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.orders.OwnedNames;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
@@ -37,10 +36,7 @@ final class SpreadOpening {
     static Read<Verb.Intent<Wallets>> of(Catalog catalog, OpenAccount opening) {
         int tenant = opening.tenant();
         String text = SpreadPrefix.textOf(opening.accountId());
-        if (OwnedNames.PREFIXES.contains(text)) {
-            return new Read.Bad<>(
-                    Prefixes.refusal("the server opens accounts that begin with " + text + " with affinity"));
-        }
+
         Verb.Intent<Wallets> open = new Verb.Intent<>(
                 Route.of(tenant, SpreadPrefix.routed(opening.accountId())), new PrefixCommand.OpenSpread(opening));
         Route home = Route.of(tenant, text);

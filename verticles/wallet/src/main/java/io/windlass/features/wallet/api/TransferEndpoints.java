@@ -19,7 +19,6 @@ import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
-import io.windlass.features.wallet.packed.TransferPacking;
 import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
@@ -32,6 +31,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.CommandId;
@@ -40,6 +40,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The endpoints of transfers and their audit. */
 final class TransferEndpoints {
@@ -47,9 +48,18 @@ final class TransferEndpoints {
     private static final Optional<String> TCC = Optional.of("tcc");
     private static final List<Answer.Success> SUCCESSES = List.of(Answer.Success.DONE, Answer.Success.PENDING);
     private static final Verb.Submit<Wallets> SUBMIT =
-            new Verb.Submit<>(WalletResults.TRANSFER, SUCCESSES, request -> read(request, Optional.empty()));
+            new Verb.Submit<>(WalletResults.TRANSFER, SUCCESSES, request -> read(request, Optional.empty(), 0));
     private static final Verb.Submit<Wallets> SUBMIT_DATED = new Verb.Submit<>(
-            WalletResults.TRANSFER, SUCCESSES, request -> read(request, request.find(WalletFields.VALUE_DATE)));
+            WalletResults.TRANSFER, SUCCESSES, request -> read(request, request.find(WalletFields.VALUE_DATE), 0));
+
+    /** A dated transfer that has happened elsewhere may be forced. */
+    private static final Verb.Submit<Wallets> SUBMIT_PAST = new Verb.Submit<>(
+            WalletResults.TRANSFER,
+            SUCCESSES,
+            request -> read(
+                    request,
+                    request.find(WalletFields.VALUE_DATE),
+                    ForcedReversal.isWanted(request) ? Note.FORCED : 0));
 
     static final List<Endpoint<Wallets>> ALL = List.of(
             dated(111, "/v1/wallet/balance-transfer", DatingRights.ACCESS),
@@ -150,6 +160,9 @@ final class TransferEndpoints {
 
     /** A batch and its items have one scope, so items with value dates have a path of their own. */
     private static Endpoint<Wallets> datedBatch() {
+        Endpoint<Wallets> item = dated(112, "/v1/transfers", Endpoint.Scope.OPERATE);
+        List<Field<?>> fields = Stream.concat(item.fields().stream(), Stream.<Field<?>>of(ForcedReversal.FIELD))
+                .toList();
         return new Endpoint<>(
                 119,
                 Endpoint.Method.POST,
@@ -160,9 +173,9 @@ final class TransferEndpoints {
                 Optional.empty(),
                 new Verb.Batch<>(
                         "transfers",
-                        dated(112, "/v1/transfers", Endpoint.Scope.OPERATE),
-                        SUBMIT_DATED,
-                        Optional.of(TransferPacking::new),
+                        item.with(fields, item.id(), SUBMIT_PAST),
+                        SUBMIT_PAST,
+                        Optional.empty(),
                         Set.of()));
     }
 
@@ -176,21 +189,22 @@ final class TransferEndpoints {
                 List.of(),
                 Optional.empty(),
                 new Verb.Batch<>(
-                        "transfers",
-                        transfer(112, "/v1/transfers"),
-                        SUBMIT,
-                        Optional.of(TransferPacking::new),
-                        Set.of(111, 112)));
+                        "transfers", transfer(112, "/v1/transfers"), SUBMIT, Optional.empty(), Set.of(111, 112)));
     }
 
-    private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate) {
+    private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate, int marks) {
+        if (marks != 0 && valueDate.isEmpty()) {
+            return Read.bad(FieldType.INVALID_FIELD, ForcedReversal.FIELD.name(), "force needs a value_date");
+        }
         if (valueDate.isPresent() && !mayMove(request)) {
             return new Read.Bad<>(DatingRights.FORBIDDEN);
         }
         String from = request.get(WalletFields.FROM);
         String to = request.get(WalletFields.TO);
         Note written = valueDate.isPresent() ? Note.of(request) : Note.ofTransfer(request, List.of(from, to));
-        Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
+        Note note = valueDate.isPresent()
+                ? written.dated(valueDate).marked(marks)
+                : written.hasText() ? written : Note.NONE;
         return transfer(request, WalletFields.TRANSACTION_ID, from, to)
                 .then(plain -> Read.good(intent(request, plain.with(note.referenced(request)))));
     }

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.kernel.endpoint.Endpoint;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ public final class WalletEndpoints {
     private WalletEndpoints() {}
 
     /** The endpoints; {@code announcers} has the system of each event of other systems. */
-    public static List<Endpoint<Wallets>> all(Map<String, String> announcers) {
+    public static List<Endpoint<Wallets>> all(Map<String, String> announcers, ReservedPrefixes reserved) {
         return Stream.of(
                         AccountEndpoints.ALL,
                         HistoryEndpoints.ALL,
@@ -21,6 +22,7 @@ public final class WalletEndpoints {
                         List.of(AccountEndpoints.SET_METADATA, GroupEndpoint.ONLY, SweepEndpoint.ONLY),
                         CurrencyEndpoints.ALL)
                 .flatMap(List::stream)
+                .map(new OwnerGuards(reserved)::guard)
                 .toList();
     }
 }

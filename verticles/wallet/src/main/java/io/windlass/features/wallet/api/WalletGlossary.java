@@ -43,7 +43,7 @@ public final class WalletGlossary {
                     expires_at: The time when the rest of the hold is free again, if it ends.
                     expires_in: How many seconds the money is kept; 0 is for ever.
                     final: Whether the rest of the hold is free again.
-                    force: Books a reversal even if its payer is frozen or falls into debt. It needs the scope operate.
+                    force: Books it even if its payer is frozen or falls into debt. It needs the scope operate.
                     from_account: The account that the money comes from.
                     from_balance: The posted balance of the source account after the transfer.
                     held: The money that is reserved and cannot be spent.
@@ -108,6 +108,7 @@ public final class WalletGlossary {
                     the same id again gives the first answer.
                     transfer_id: The id of the transfer whose money goes back.
                     transfers: The transfers, decided in this order.
+                    owner: The routes of the system that owns the transfer, and refunds it.
                     value_date: The day on which the transfer counts in the books by value date, if it is not that \
                     of its booking. Setting it needs the scope operate.
                     version: Grows with each change of the account: by one, or by more after a restore.

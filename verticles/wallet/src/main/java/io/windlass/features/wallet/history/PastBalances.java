@@ -84,8 +84,8 @@ final class PastBalances {
         this.fields = isWhole ? FIELDS : POSTED + 1;
     }
 
-    /** Includes an account, on the loop. */
-    void add(WalletAccount account, Wallets state) {
+    /** Includes an account with the kind that it had at {@code cut}, on the loop. */
+    void add(WalletAccount account, Wallets state, long cut) {
         if (account.profile().openedAtNanos() > then.timeNanos()) {
             return;
         }
@@ -95,7 +95,7 @@ final class PastBalances {
         }
         boolean isStriped = state.stripes().has(account.profile().name());
         Group group = new Group(
-                AccountClass.of(account.profile()),
+                AccountClass.of(account.profile()).at(cut, account.profile().handle(), state),
                 isStriped && state.stripes().isAway(account.profile().name(), then));
         tallyOfNumber[number] = tallies.computeIfAbsent(group, any -> new Tally());
         missing.subList(0, fields).forEach(numbers -> numbers.set(number));
@@ -280,8 +280,8 @@ final class PastBalances {
         /** Includes an account, on the loop. */
         void add(WalletAccount account, Wallets state) {
             numbers.set(ValueDateIndex.number(account.profile().handle()));
-            atCut.add(account, state);
-            onTheDay.ifPresent(earlier -> earlier.add(account, state));
+            atCut.add(account, state, sequence);
+            onTheDay.ifPresent(earlier -> earlier.add(account, state, sequence));
         }
 
         /** Finds the sums, and goes on. */

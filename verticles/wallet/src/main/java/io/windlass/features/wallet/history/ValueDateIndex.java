@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.accounts.FormerExternals;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.WalletAccount;
@@ -10,6 +11,7 @@ import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.DatedBlocks;
 import io.windlass.features.wallet.standing.DatedBlocks.Extent;
 import io.windlass.features.wallet.standing.DatedBlocks.Stretch;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.LoggedEvents;
@@ -52,6 +54,13 @@ public final class ValueDateIndex {
     record AccountClass(int tenant, int currency, boolean isCustomer) {
         static AccountClass of(AccountProfile account) {
             return new AccountClass(account.tenant(), account.currency(), account.kind() == AccountKind.CUSTOMER);
+        }
+
+        /** The class that an account of this one had after the event {@code sequence}. */
+        AccountClass at(long sequence, long handle, Wallets state) {
+            return FormerExternals.of(state).wasExternal(handle, sequence)
+                    ? new AccountClass(tenant, currency, false)
+                    : this;
         }
     }
 
@@ -166,7 +175,7 @@ public final class ValueDateIndex {
                 LongUnaryOperator emptiedAfter = handle ->
                         known.computeIfAbsent(handle, any -> state.heritage().emptiedAfter(handle, now));
                 List<List<Shift>> shifts =
-                        RowNotFetchedException.readEach(events, logged -> shifts(logged, state, emptiedAfter));
+                        RowNotFetchedException.readEach(events, logged -> shifts(logged, state, emptiedAfter, last));
                 return new Finding.Traced<>(log -> {
                     shifts.forEach(this::deliver);
                     return rest;
@@ -183,7 +192,7 @@ public final class ValueDateIndex {
 
     /** Leaves out the accounts and stripes that a split has given to a sibling. */
     private static List<Shift> shifts(
-            LoggedEvents.Logged<Wallets> logged, Wallets state, LongUnaryOperator emptiedAfter) {
+            LoggedEvents.Logged<Wallets> logged, Wallets state, LongUnaryOperator emptiedAfter, long cut) {
         long day = ValueTrail.shiftedDay(logged).orElseThrow();
         long sequence = logged.moment().sequence();
         List<Movement> posted = Movement.posted(logged.event(), state);
@@ -192,7 +201,8 @@ public final class ValueDateIndex {
             long handle = step.handle();
             if (state.view(handle, state.debited()) && sequence > emptiedAfter.applyAsLong(handle)) {
                 AccountView account = state.debited();
-                AccountClass of = new AccountClass(account.tenant(), account.currency(), account.isCustomer());
+                AccountClass of = new AccountClass(account.tenant(), account.currency(), account.isCustomer())
+                        .at(cut, handle, state);
                 String id = state.idOf(handle);
                 posted.stream()
                         .mapToLong(moved -> moved.change(id))

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Direction;
@@ -38,6 +39,10 @@ public record AccountView(RowCursor row) {
         return AccountRow.isCustomer(row.word(AccountRow.PACKED));
     }
 
+    public AccountKind kind() {
+        return AccountKind.CODES.get(AccountRow.kindCode(row.word(AccountRow.PACKED)));
+    }
+
     public AccountState state() {
         return AccountState.CODES.get(AccountRow.stateCode(row.word(AccountRow.PACKED)));
     }
@@ -56,11 +61,11 @@ public record AccountView(RowCursor row) {
         return Balances.available(posted(), held(), overdraftLimit());
     }
 
-    boolean underflowsBy(long amount) {
+    public boolean underflowsBy(long amount) {
         return Balances.underflows(posted(), held(), amount);
     }
 
-    boolean overflowsBy(long amount) {
+    public boolean overflowsBy(long amount) {
         return Balances.overflows(posted(), overdraftLimit(), incoming(), amount);
     }
 

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.standing.TransferOwner;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.record.Since;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * <pre>
  *  description text | metadata | flags u8 (1 = reverses an amount, 2 = the remainder, 4 = details,
  *   8 = part, 16 = reference, 32 = sweep, 64 = forced, 128 = remark)
+ *   | [if both 1 and 2 are set: these two flags again u8 | owner]
  *   | [flags u8 | id 16 | [id text] | amount u64 | [part 16]] | [day u32 | hold text | [reference text]] | [remark]
  * </pre>
  *
@@ -37,7 +39,8 @@ public record Note(
         Optional<Original> original,
         Optional<Details> details,
         @Since(4) int marks,
-        @Since(4) Optional<Remark> own) {
+        @Since(4) Optional<Remark> own,
+        @Since(6) Optional<TransferOwner> owner) {
     /** Marks a transfer of all that is available. */
     public static final int SWEEP = 32;
 
@@ -53,6 +56,7 @@ public record Note(
     private static final Optional<Details> BLANK_DETAILS = Optional.of(new Details(Optional.empty(), ""));
     private static final int AMOUNT = 1;
     private static final int REST = 2;
+    private static final int OWNED = AMOUNT | REST;
     private static final int DETAILS = 4;
     private static final int PART = 8;
     private static final int REFERENCE = 16;
@@ -92,7 +96,7 @@ public record Note(
 
     /** A note of format 3. */
     public Note(String description, Metadata metadata, Optional<Original> original, Optional<Details> details) {
-        this(description, metadata, original, details, 0, Optional.empty());
+        this(description, metadata, original, details, 0, Optional.empty(), Optional.empty());
     }
 
     /** A note without details. */
@@ -129,7 +133,7 @@ public record Note(
     }
 
     public boolean isEmpty() {
-        return !hasText() && original.isEmpty() && details.isEmpty() && own.isEmpty();
+        return !hasText() && original.isEmpty() && details.isEmpty() && own.isEmpty() && owner.isEmpty();
     }
 
     /** Whether the client has written anything into it. */
@@ -144,7 +148,13 @@ public record Note(
     /** Returns a copy with details and this value date. */
     public Note dated(Optional<LocalDate> day) {
         return new Note(
-                description, metadata, original, Optional.of(new Details(day, holdId(), reference())), marks, own);
+                description,
+                metadata,
+                original,
+                Optional.of(new Details(day, holdId(), reference())),
+                marks,
+                own,
+                owner);
     }
 
     /** Returns a copy with the value date of a request, if that has one. */
@@ -161,16 +171,21 @@ public record Note(
                 original,
                 Optional.of(new Details(valueDate(), holdId, reference())),
                 marks,
-                own);
+                own,
+                owner);
     }
 
     /** Returns a copy that reverses {@code reversed}. */
     public Note reversing(Optional<Original> reversed) {
-        return new Note(description, metadata, reversed, details, marks, own);
+        return new Note(description, metadata, reversed, details, marks, own, owner);
     }
 
     public Note marked(int newMarks) {
-        return new Note(description, metadata, original, details, newMarks, own);
+        return new Note(description, metadata, original, details, newMarks, own, owner);
+    }
+
+    public Note ownedBy(Optional<TransferOwner> newOwner) {
+        return new Note(description, metadata, original, details, marks, own, newOwner);
     }
 
     public boolean is(int mark) {
@@ -179,7 +194,7 @@ public record Note(
 
     /** Returns a copy for a leg with the texts {@code newOwn}. */
     public Note ofLeg(Optional<Remark> newOwn) {
-        return newOwn.equals(own) ? this : new Note(description, metadata, original, details, marks, newOwn);
+        return newOwn.equals(own) ? this : new Note(description, metadata, original, details, marks, newOwn, owner);
     }
 
     /** The note as readers see a leg: each text that the leg has replaces that of its group. */
@@ -190,7 +205,8 @@ public record Note(
                         original,
                         details,
                         marks,
-                        own))
+                        own,
+                        owner))
                 .orElse(this);
     }
 
@@ -213,7 +229,8 @@ public record Note(
                         original,
                         Optional.of(new Details(valueDate(), holdId(), reference)),
                         marks,
-                        own);
+                        own,
+                        owner);
     }
 
     /** The client's text that finds the payment. */
@@ -276,10 +293,12 @@ public record Note(
         int reversed = original.map(one -> (one.isRest ? REST : AMOUNT) | (one.part.isPresent() ? PART : 0))
                 .orElse(0);
         sink.u8(reversed
+                | (owner.isPresent() ? OWNED : 0)
                 | (hasDetails() ? DETAILS : 0)
                 | (reference().isPresent() ? REFERENCE : 0)
                 | marks
                 | (own.isPresent() ? REMARK : 0));
+        owner.ifPresent(one -> one.write(sink.u8(reversed & OWNED)));
         original.ifPresent(one -> {
             Transfer.write(one.id, 0, sink);
             sink.u64(one.amount);
@@ -304,7 +323,7 @@ public record Note(
         sink.u8(DETAILS).u32(NO_DAY).u16(0);
     }
 
-    /** Whether the encoded note at {@code at} has an original. */
+    /** Whether the encoded note at {@code at} has an original or an owner. */
     public static boolean isReversal(byte[] bytes, int at) {
         return (bytes[flagsAt(bytes, at)] & (AMOUNT | REST)) != 0;
     }
@@ -332,7 +351,10 @@ public record Note(
     public static Note read(Source source) {
         String description = source.text();
         Metadata metadata = Metadata.read(source);
-        int flags = source.u8();
+        int first = source.u8();
+        boolean isOwned = (first & OWNED) == OWNED;
+        int flags = isOwned ? (first & ~OWNED) | source.u8() : first;
+        Optional<TransferOwner> owner = isOwned ? Optional.of(TransferOwner.read(source)) : Optional.empty();
         Optional<Original> original =
                 (flags & (AMOUNT | REST)) == 0 ? Optional.empty() : Optional.of(original(flags, source));
         return new Note(
@@ -341,7 +363,8 @@ public record Note(
                 original,
                 (flags & DETAILS) == 0 ? Optional.empty() : Optional.of(details(flags, source)),
                 flags & (SWEEP | FORCED),
-                (flags & REMARK) == 0 ? Optional.empty() : Optional.of(Remark.read(source)));
+                (flags & REMARK) == 0 ? Optional.empty() : Optional.of(Remark.read(source)),
+                owner);
     }
 
     private static Details details(int flags, Source source) {

@@ -50,7 +50,8 @@ public record NotedTransfer(Transfer transfer) implements WalletCommand, Spendin
         return no.isPresent() ? refuse(wanted, Denial.of(no.get(), source)) : Outcome.logged(wanted.moved(state));
     }
 
-    private TransferNoted moved(Wallets state) {
+    /** The event between the accounts that the two views of {@code state} show. */
+    public TransferNoted moved(Wallets state) {
         return new TransferNoted(
                 this,
                 Posting.of(state, state.debited(), -transfer.amount(), 0, 0),

@@ -5,12 +5,11 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.AgeingLists;
 import io.windlass.kernel.table.RowNotFetchedException;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,12 +33,26 @@ public final class Reversals {
 
     private final AgeingLists lists;
     private final Forks forks;
+    private final Wallets state;
     private boolean isShown;
 
     /** A sum with its index in its list. */
     public record Total(long index, Reversal sum) {}
 
-    Reversals(TableSource source, AgeingLists lists, Forks forks) {
+    /** The rules for transfers that another system owns. */
+    public interface Owners {
+        /** The most that may still go back by {@code transfer}. */
+        long rest(Transfer transfer);
+
+        /** Counts a transfer that leaves an account of this partition; {@code sign} is -1 if that is undone. */
+        void leaves(Transfer transfer, int sign, Moment moment);
+
+        /** Counts one that reaches an account of this partition. */
+        void arrives(Transfer transfer, Moment moment);
+    }
+
+    Reversals(TableSource source, AgeingLists lists, Forks forks, Wallets state) {
+        this.state = state;
         this.forks = forks;
         this.lists = lists;
         this.given = Reversal.GIVEN.in(source);
@@ -61,26 +74,42 @@ public final class Reversals {
     private long rest(Transfer reversal) {
         Note.Original original = reversal.note().original().orElseThrow();
         Reversal.Id id = Reversal.Id.of(reversal, original);
-        long gone = sum(false, id).amount();
-        RefundedPayment payment = new RefundedPayment(this, id, reversal.from().name());
-        if (reversal.from().text().startsWith(RefundedPayment.HOTEL) && payment.refunded() > 0) {
-            gone = Math.max(gone, payment.refunded() + payment.reversed());
-        }
-        return Math.max(0, original.amount() - gone);
+        return Math.max(
+                0,
+                Math.min(
+                        original.amount() - sum(false, id).amount(),
+                        state.part(Owners.class).rest(reversal)));
     }
 
     /** Records an outgoing transfer if it is a reversal. */
-    public void give(Transfer transfer) {
+    public void give(Transfer transfer, Moment moment) {
         book(given, transfer, false);
+        if (transfer.note().owner().isPresent()) {
+            state.part(Owners.class).leaves(transfer, 1, moment);
+        }
+    }
+
+    /** Counts a transfer within this partition. */
+    public void move(Transfer transfer, Moment moment) {
+        give(transfer, moment);
+        if (transfer.note().owner().isPresent()) {
+            state.part(Owners.class).arrives(transfer, moment);
+        }
     }
 
     /** Undoes {@link #give} after the other partition has refused the transfer. */
-    public void keep(Transfer transfer) {
+    public void keep(Transfer transfer, Moment moment) {
         book(given, transfer, true);
+        if (transfer.note().owner().isPresent()) {
+            state.part(Owners.class).leaves(transfer, -1, moment);
+        }
     }
 
     /** Records a transfer from another partition if it is a reversal. */
-    public void take(Transfer transfer) {
+    public void take(Transfer transfer, Moment moment) {
+        if (transfer.note().owner().isPresent()) {
+            state.part(Owners.class).arrives(transfer, moment);
+        }
         if (transfer.note().original().flatMap(Note.Original::part).isEmpty()) {
             book(taken, transfer, false);
         }
@@ -200,65 +229,5 @@ public final class Reversals {
                 .u128(id.account())
                 .u128(id.transfer())
                 .toBytes());
-    }
-
-    /**
-     * The payment of a stay, which goes back by the stay's refunds and by a client's reversals. The partition of the
-     * hotel's account keeps their sums among its {@link Reversals}. Amounts are minor units.
-     *
-     * @param hotel the name hash of the account that has received the payment
-     */
-    public record RefundedPayment(Reversals reversals, Reversal.Id id, Id128 hotel) {
-        /** The prefix of the accounts of hotels. */
-        public static final String HOTEL = "hotel:";
-
-        /** Bounds the walk through reversals of reversals. */
-        private static final int SUMS_MAX = 64;
-
-        private static final String REPORTED = "reported";
-        private static final String REFUNDED = "refunded";
-
-        /** The sum of its reversals, less the money that the guest has paid back by reversing those. */
-        public long reversed() {
-            List<Reversal.Id> transfers = new ArrayList<>(List.of(id));
-            long total = 0;
-            for (int i = 0; i < Math.min(transfers.size(), SUMS_MAX); i++) {
-                Reversal sum = reversals.of(transfers.get(i));
-                boolean isToGuest = !transfers.get(i).account().equals(hotel);
-                total += isToGuest ? sum.amount() : -sum.amount();
-                Id128 payer = isToGuest ? hotel : id.account();
-                sum.newest()
-                        .forEach(part ->
-                                transfers.add(new Reversal.Id(payer, part.id().value())));
-            }
-            return total;
-        }
-
-        /** The reversed sum that the stay knows of. */
-        public long reported() {
-            return reversals.ofPart(key(REPORTED)).amount();
-        }
-
-        /** The stay's own refunds, whether they are made or owed. */
-        public long refunded() {
-            return reversals.ofPart(key(REFUNDED)).amount();
-        }
-
-        /** Changes the two sums for the refund {@code cause}. */
-        public void add(CommandId cause, long reported, long refunded) {
-            add(REPORTED, new Reversal.Part(cause, reported));
-            add(REFUNDED, new Reversal.Part(cause, refunded));
-        }
-
-        private void add(String sum, Reversal.Part part) {
-            if (part.amount() != 0) {
-                reversals.givePart(key(sum), part, false);
-            }
-        }
-
-        private Id128 key(String sum) {
-            return Hashes.sha256Of128(
-                    new Sink(0).text(sum).u128(id.account()).u128(id.transfer()).toBytes());
-        }
     }
 }

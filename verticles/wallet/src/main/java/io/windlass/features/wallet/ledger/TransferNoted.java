@@ -23,7 +23,7 @@ public record TransferNoted(NotedTransfer cause, Posting from, Posting to)
     public void evolve(Wallets state, Moment moment) {
         postings().forEach(posting -> state.post(posting, moment.sequence()));
         state.checkpoints().keepDate(cause.transfer().note(), moment);
-        state.reversals().give(cause.transfer());
+        state.reversals().move(cause.transfer(), moment);
         cause.transfer().countSucceeded(state, moment);
         state.decide(cause.transfer().decided(moment));
     }

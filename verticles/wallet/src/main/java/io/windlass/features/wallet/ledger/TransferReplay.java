@@ -85,7 +85,8 @@ public final class TransferReplay {
         transfers.balances[2 * i] = from.posted();
         transfers.balances[2 * i + 1] = to.posted();
         return transfer.note().original().isEmpty()
-                && transfer.note().valueDate().isEmpty();
+                && transfer.note().valueDate().isEmpty()
+                && transfer.note().owner().isEmpty();
     }
 
     /** Applies the events from {@code from} on; returns the first that it leaves. A {@link Wallets#flush} is due. */

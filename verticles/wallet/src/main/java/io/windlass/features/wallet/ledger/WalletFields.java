@@ -64,7 +64,9 @@ public final class WalletFields {
     public static final Field<String> RECEIVER = Field.nullable("to_account", ID_TYPE, "bank");
     public static final Field<Long> EXPIRES_IN =
             Field.nullable("expires_in", FieldTypes.whole(0, HOLD_SECONDS_MAX), "3600");
-    public static final Field<String> PART = Field.nullable("amount", Amounts.text(), "5.00");
+    /** Without it all money moves, so a null, which a failed computation may give, is refused. */
+    public static final Field<String> PART = Field.optional("amount", Amounts.text(), "5.00");
+
     public static final Field<Boolean> FINAL = Field.nullable("final", FieldTypes.flag(), "true");
 
     /** The wallet's own error codes for malformed requests. */

@@ -40,7 +40,7 @@ public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> reje
         state.channels().receive(arrival);
         to.ifPresent(account -> {
             state.touch(account, moment.sequence());
-            state.reversals().take(transfer);
+            state.reversals().take(transfer, moment);
             int owing = ChannelAddress.partition(arrival.from());
             state.crossings().book(owing, transfer, -transfer.amount(), moment);
             state.checkpoints().keepDate(transfer.note(), moment);

@@ -48,7 +48,7 @@ public record TransferEnded(
             state.crossings().book(partition, transfer, transfer.amount(), moment);
             state.checkpoints().keepDate(transfer.note(), moment);
         } else {
-            state.reversals().keep(transfer);
+            state.reversals().keep(transfer, moment);
         }
         state.decide(new DecidedId(cause.source(), cause.id(), moment.sequence(), transfer.bodyHash()));
     }

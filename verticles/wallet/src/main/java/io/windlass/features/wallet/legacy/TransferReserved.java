@@ -40,7 +40,7 @@ public record TransferReserved(TransferAcross cause, Touched from) implements Tr
     public void evolve(Wallets state, Moment moment) {
         Transfer transfer = cause.transfer();
         state.touch(from, moment.sequence());
-        state.reversals().give(transfer);
+        state.reversals().give(transfer, moment);
         Sink bytes = new Sink(USUAL_BYTES);
         transfer.write(bytes);
         Sagas.of(state)

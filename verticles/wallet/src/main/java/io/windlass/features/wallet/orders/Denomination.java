@@ -27,6 +27,10 @@ public record Denomination(int currency, String code, int scale) {
                 : Read.bad(Amounts.UNKNOWN_CURRENCY, field, code + " is not a known currency");
     }
 
+    static Denomination of(Currency currency) {
+        return new Denomination(currency.number(), currency.code(), currency.scale());
+    }
+
     /** A currency of ISO 4217, for code that has no request. */
     public static Optional<Denomination> ofIso(String code) {
         return Iso4217.find(code).map(found -> new Denomination(found.number(), code, found.scale()));

@@ -1,12 +1,12 @@
 package io.windlass.features.wallet.orders;
 
 import io.windlass.features.wallet.ledger.Reversal;
-import io.windlass.features.wallet.ledger.Reversals.RefundedPayment;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.legacy.RefundedPayment;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;

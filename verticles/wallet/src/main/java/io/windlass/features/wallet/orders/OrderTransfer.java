@@ -4,6 +4,7 @@ import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.kernel.answer.Unavailable;
@@ -48,6 +49,11 @@ public record OrderTransfer(Arrival arrival, int answer, String subject, Transfe
         if (!state.hasCurrency(transfer.currency())) {
             return ChannelCommand.early("the currency");
         }
+        if (transfer.note().owner().isPresent() && transfer.amount() > new OwnedTransfers(state).rest(transfer)) {
+            return Outcome.logged(
+                    new TransferOrdered(this, false, WalletRejection.REVERSAL_EXCEEDS_ORIGINAL.number(), 0));
+        }
+
         Outcome<Wallets> outcome = transfer.decideEarly(state, moment).orElseGet(() -> decideNew(state, moment));
         if (outcome instanceof Outcome.Logged<Wallets> logged) {
             TransferOrdered ordered = TransferOrdered.with(this, logged.events().get(0));

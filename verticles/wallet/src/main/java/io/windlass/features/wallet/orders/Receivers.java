@@ -1,20 +1,82 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.AccountRow;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
 
-/** The accounts of a partition, for a feature that refuses a request before it orders a transfer. */
+/** Reads the accounts of a partition for another feature of it. */
 public record Receivers(TableSource source) {
+    /** The balances of an account in minor units, and the states that its owner heeds. */
+    public record Funds(long posted, long available, boolean isFrozen, boolean isSystem, boolean isExternal) {
+        public static final Funds NONE = new Funds(0, 0, false, false, false);
+    }
+
     /** The reason why an account takes no money of a currency now. */
     public Optional<Rejection> refusal(int tenant, String accountId, int currency) {
-        return Arrival.refusal(source, Wallets.name(tenant, accountId), currency)
+        return view(name(tenant, accountId))
+                .map(view -> Transfer.refusalToTake(view, 0, currency))
+                .orElse(Optional.of(WalletRejection.DESTINATION_NOT_FOUND))
                 .map(Rejection.class::cast);
     }
 
-    /** The posted minor units of an account. */
-    public long posted(int tenant, String accountId) {
-        return Arrival.posted(source, Wallets.name(tenant, accountId));
+    public Optional<Funds> find(int tenant, String accountId) {
+        return find(name(tenant, accountId));
+    }
+
+    /** An account by its {@link #name}. Its available money has no overdraft. */
+    public Optional<Funds> find(Id128 name) {
+        return view(name)
+                .map(view -> new Funds(
+                        view.posted(),
+                        view.posted() - view.held(),
+                        view.state().stops(Direction.DEBIT),
+                        view.kind() == AccountKind.SYSTEM,
+                        view.kind() == AccountKind.EXTERNAL));
+    }
+
+    /** Whether {@link Postings} can move {@code amount} to or from an account, which they open if it is missing. */
+    public boolean isBookable(int tenant, String accountId, int currency, long amount) {
+        return view(name(tenant, accountId))
+                .map(view -> takes(view, currency, amount))
+                .orElseGet(() -> source.foreignRows(Currency.ROWS)
+                        .filter(rows -> rows.contains(Key.of(currency)))
+                        .isPresent());
+    }
+
+    static boolean takes(AccountView account, int currency, long amount) {
+        return account.currency() == currency && !account.overflowsBy(amount) && !account.underflowsBy(amount);
+    }
+
+    /** Whether another system keeps books of an account. */
+    public boolean isOwned(int tenant, String accountId) {
+        return view(name(tenant, accountId))
+                .filter(view -> source.foreignRows(OwnedAccounts.ROWS)
+                        .orElseThrow()
+                        .contains(OwnedAccounts.ROWS.key(view.handle())))
+                .isPresent();
+    }
+
+    public static Id128 name(int tenant, String accountId) {
+        return Wallets.name(tenant, accountId);
+    }
+
+    private Optional<AccountView> view(Id128 name) {
+        AccountView view = AccountView.unset();
+        return source.foreignRows(Wallets.NAMES)
+                .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, Wallets.NOBODY))
+                .filter(handle ->
+                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row()))
+                .map(handle -> view);
     }
 }

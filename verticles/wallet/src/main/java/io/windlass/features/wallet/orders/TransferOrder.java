@@ -68,9 +68,23 @@ public record TransferOrder(
         send(channels, moment, "", Labels.NONE);
     }
 
+    /** Sends the order of a transfer that stores its owner, which needs format 6. */
+    public void send(Channels channels, Moment moment, String description, Labels labels, Ownership owner) {
+        channels.send(
+                moment, address(), arrival -> command(arrival, transfer(description, labels, Optional.of(owner))));
+    }
+
+    /** Sends it as an {@link OrderPosting}, which needs format 6. */
+    public void post(Channels channels, Moment moment, String description, Labels labels, Ownership owner) {
+        channels.send(
+                moment,
+                address(),
+                arrival -> new OrderPosting(arrival, transfer(description, labels, Optional.of(owner))));
+    }
+
     /** Sends the order with the description and the metadata of its transfer. */
     public void send(Channels channels, Moment moment, String description, Labels labels) {
-        channels.send(moment, address(), arrival -> command(arrival, description, labels));
+        channels.send(moment, address(), arrival -> command(arrival, transfer(description, labels, Optional.empty())));
     }
 
     /**
@@ -80,7 +94,7 @@ public record TransferOrder(
      */
     public record Refunded(String payer, String transferId, long returned) {}
 
-    /** Sends the order as an {@link OrderRefund}, which needs format 5. */
+    /** Sends the order as an {@link OrderRefund}, for a payment that stores no owner. */
     public void refund(Channels channels, Moment moment, String description, Labels labels, Refunded payment) {
         Reversal.Id paid = new Reversal.Id(
                 AccountId.of(tenant, payment.payer).name(),
@@ -88,18 +102,22 @@ public record TransferOrder(
         channels.send(
                 moment,
                 address(),
-                arrival -> new OrderRefund(command(arrival, description, labels), paid, payment.returned));
+                arrival -> new OrderRefund(
+                        command(arrival, transfer(description, labels, Optional.empty())), paid, payment.returned));
     }
 
-    private OrderTransfer command(Arrival arrival, String description, Labels labels) {
-        Transfer transfer = new Transfer(
+    private OrderTransfer command(Arrival arrival, Transfer transfer) {
+        return new OrderTransfer(arrival, answer, subject, transfer, to.partition);
+    }
+
+    Transfer transfer(String description, Labels labels, Optional<Ownership> owner) {
+        return new Transfer(
                 CommandId.of(id),
                 tenant,
                 AccountId.of(tenant, from.accountId),
                 AccountId.of(tenant, to.accountId),
                 amount,
                 currency,
-                new Note(description, labels.metadata(), Optional.empty()));
-        return new OrderTransfer(arrival, answer, subject, transfer, to.partition);
+                new Note(description, labels.metadata(), Optional.empty()).ownedBy(owner.map(Ownership::stored)));
     }
 }

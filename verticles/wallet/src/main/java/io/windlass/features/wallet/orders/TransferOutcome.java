@@ -23,9 +23,14 @@ public record TransferOutcome(String subject, int refusal, long available, int p
         return refusal == 0 ? Optional.empty() : Optional.of(WalletRejection.of(refusal));
     }
 
+    /** Whether a refund was refused because reversals have taken its money. */
+    public boolean isOvertaken() {
+        return refusal == WalletRejection.REVERSAL_EXCEEDS_ORIGINAL.number();
+    }
+
     /** The change in the reversed sum of a payment, if its refund was refused for that; otherwise 0. */
     public long reversed() {
-        return refusal == WalletRejection.REVERSAL_EXCEEDS_ORIGINAL.number() ? available : 0;
+        return isOvertaken() ? available : 0;
     }
 
     /** Encodes this outcome into {@code sink}. */

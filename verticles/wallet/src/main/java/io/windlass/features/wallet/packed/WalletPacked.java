@@ -7,6 +7,7 @@ import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.OwnedAccounts;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -62,7 +63,9 @@ public final class WalletPacked {
         if (!state.view(Wallets.name(tenant, accountId), view)) {
             return state.prefixes.absence(tenant, accountId, now);
         }
-        long handle = view.handle() | (state.stripes().has(view.name()) ? Stripes.HANDLE_BIT : 0);
+        long handle = view.handle()
+                | (state.stripes().has(view.name()) ? Stripes.HANDLE_BIT : 0)
+                | (OwnedAccounts.of(state).has(view.handle()) ? OwnedAccounts.HANDLE_BIT : 0);
         long detail = view.currency() | (long) state.scaleOf(view.currency()) << SCALE_SHIFT;
         return Answer.done(out -> {
             out.number("handle", handle);

@@ -67,7 +67,7 @@ public record DestinationStepped(
             Transfer transfer = voucher.transfer();
             Share.taken(0, transfer, link.other()).book(state, link.other(), voucher.tenant(), moment);
             state.checkpoints().keepDate(transfer.note(), moment);
-            state.reversals().take(transfer);
+            state.reversals().take(transfer, moment);
         }
     }
 

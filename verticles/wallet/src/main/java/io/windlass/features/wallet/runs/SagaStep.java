@@ -119,20 +119,20 @@ final class SagaStep extends CompactStep {
             }
         }
         if (voucher.isReversal()) {
-            reverse(state.reversals(), voucher.with(own, kind != CREDITED).transfer());
+            reverse(state.reversals(), voucher.with(own, kind != CREDITED).transfer(), moment);
         }
         if (kind == SETTLED) {
             RunTransfers.of(state).end(own, voucher, payee(), other, begun, code, moment);
         }
     }
 
-    private void reverse(Reversals reversals, Transfer transfer) {
+    private void reverse(Reversals reversals, Transfer transfer, Moment moment) {
         if (kind == RESERVED) {
-            reversals.give(transfer);
+            reversals.give(transfer, moment);
         } else if (kind == CREDITED) {
-            reversals.take(transfer);
+            reversals.take(transfer, moment);
         } else if (code != 0) {
-            reversals.keep(transfer);
+            reversals.keep(transfer, moment);
         }
     }
 

@@ -125,7 +125,7 @@ public record SourceStepped(
         if (kind == Kind.TRIED) {
             open.begin(source, voucher, payee, link.other(), /* isQueued= */ false, moment);
             if (voucher.isReversal()) {
-                state.reversals().give(voucher.transfer());
+                state.reversals().give(voucher.transfer(), moment);
             }
         } else if (kind == Kind.DECIDED) {
             Transfer transfer = voucher.transfer();
@@ -136,7 +136,7 @@ public record SourceStepped(
             if (kind == Kind.FINISHED) {
                 open.forgetDecision(begun());
             } else if (voucher.isReversal()) {
-                state.reversals().keep(voucher.transfer());
+                state.reversals().keep(voucher.transfer(), moment);
             }
             open.end(source, voucher, payee, link.other(), begun(), code, moment);
         }

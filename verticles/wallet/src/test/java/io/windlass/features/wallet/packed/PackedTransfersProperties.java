@@ -63,6 +63,8 @@ class PackedTransfersProperties {
                 WalletRejection.BALANCE_OVERFLOW,
                 WalletRejection.IDEMPOTENCY_MISMATCH);
         Set<Integer> expected = new TreeSet<>(MalformedCodes.all().values());
+        // Only accounts with an owner get these.
+        expected.removeAll(Set.of(1_106, 1_112));
         reached.forEach(rejection -> expected.add(rejection.number()));
         expected.add(0);
         assertEquals(expected, codes);

@@ -1,0 +1,140 @@
+package io.windlass.features.wallet.orders;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The one rule for accounts that another system owns: see {@link AccountOwner.Access}. A request passes it before it is
+ * submitted, whatever its route. A repeated request always passes, so that it gets its first answer.
+ *
+ * @param scope the name hash of the payer or the hold under which the request has its id
+ */
+public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses) implements Plan<Wallets> {
+    /**
+     * The use of an account by a request.
+     *
+     * @param field the member that names the account
+     * @param debit the id of the debit or the hold that the request makes or undoes; empty for a new credit
+     */
+    public record Use(String field, String accountId, Kind kind, Optional<CommandId> debit) {
+        /** The kinds of use. */
+        public enum Kind {
+            /** It takes or holds money. */
+            DEBIT,
+            /** It takes the money of a hold. */
+            CAPTURE,
+            /** It brings money, perhaps back. */
+            CREDIT,
+            /** It ends a hold, or reverses a debit by force. */
+            RELEASE
+        }
+
+        public static Use debit(String accountId, CommandId id) {
+            return new Use("from_account", accountId, Kind.DEBIT, Optional.of(id));
+        }
+
+        public static Use capture(String accountId, CommandId hold) {
+            return new Use("from_account", accountId, Kind.CAPTURE, Optional.of(hold));
+        }
+
+        public static Use credit(String accountId, Optional<CommandId> undone) {
+            return new Use("to_account", accountId, Kind.CREDIT, undone);
+        }
+
+        public static Use release(String accountId, CommandId hold) {
+            return new Use("from_account", accountId, Kind.RELEASE, Optional.of(hold));
+        }
+    }
+
+    /** The check of a plain transfer. */
+    public static OwnerCheck of(Principal caller, String from, String to, CommandId id) {
+        return new OwnerCheck(
+                caller,
+                Wallets.name(caller.tenant(), from),
+                id,
+                List.of(Use.debit(from, id), Use.credit(to, Optional.empty())));
+    }
+
+    @Override
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.each(
+                        uses.stream().filter(use -> use.accountId.contains(":")).toList(), this::check)
+                .map(all -> Plan.OK)
+                .recover(why -> why instanceof Malformed
+                        ? Plan.readAll(partitions, new FindId(scope, id.value()))
+                                .then(found -> found.contains(true) ? Plan.done(Plan.OK) : Plan.refuse(why))
+                        : Plan.refuse(why));
+    }
+
+    private Step<Wallets, Answer> check(Use use) {
+        Id128 name = Wallets.name(caller.tenant(), use.accountId);
+        return Plan.read(route(use), new FindOwner(name)).then(found -> {
+            AccountOwner.Access access = found.map(AccountOwner::access).orElse(AccountOwner.Access.OPEN);
+            if (access == AccountOwner.Access.LOCKED && use.kind != Use.Kind.RELEASE) {
+                return Plan.refuse(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        use.field,
+                        use.accountId + " belongs to " + found.orElseThrow().system()
+                                + ", whose books would not learn of this: "
+                                + found.orElseThrow().advice()));
+            }
+            return access == AccountOwner.Access.GUARDED
+                    ? checkAuthor(use, new DebitAuthors(route(use), name, caller.keyId()), found.orElseThrow())
+                    : Plan.done(Plan.OK);
+        });
+    }
+
+    /** The capture of another key's hold is no debit of the caller's own. */
+    private Step<Wallets, Answer> checkAuthor(Use use, DebitAuthors authors, AccountOwner owner) {
+        if (use.kind == Use.Kind.DEBIT) {
+            return authors.note(use.debit.orElseThrow());
+        }
+        if (caller.may(owner.system(), Endpoint.Scope.OPERATE, "")) {
+            return Plan.done(Plan.OK);
+        }
+
+        Answer forbidden = new Malformed(
+                Malformed.FORBIDDEN,
+                use.field,
+                "raising the balance of " + use.accountId + " needs " + owner.system()
+                        + ":operate, except to undo a debit of the same key");
+        return use.debit.map(authors::isOwn).orElse(Plan.done(false)).then(isOwn -> {
+            if (isOwn) {
+                return Plan.done(Plan.OK);
+            }
+            return use.kind == Use.Kind.CAPTURE ? authors.contest(id) : Plan.refuse(forbidden);
+        });
+    }
+
+    /** An account with an owner has the affinity of its prefix. */
+    private Route route(Use use) {
+        return Route.of(caller.tenant(), use.accountId);
+    }
+
+    private record FindOwner(Id128 account) implements RowLookup<Wallets, Optional<AccountOwner>> {
+        @Override
+        public Optional<AccountOwner> read(Wallets state, Moment now) {
+            return OwnedAccounts.of(state).find(state.handleOf(account));
+        }
+    }
+
+    record FindId(Id128 scope, Id128 id) implements RowLookup<Wallets, Boolean> {
+        @Override
+        public Boolean read(Wallets state, Moment now) {
+            return state.lookUp(scope, id) != 0;
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.windlass.features.wallet.orders;
+
+import java.util.List;
+
+/**
+ * The prefixes of the accounts that other systems open. They never spread, since those systems rely on their affinity.
+ *
+ * @param owned those of them under which accounts may have an {@link AccountOwner}
+ */
+public record ReservedPrefixes(List<String> all, List<String> owned) {
+    public static final ReservedPrefixes NONE = new ReservedPrefixes(List.of(), List.of());
+
+    /** Whether an account may have an owner. Most requests end here, so it allocates nothing. */
+    public boolean mayOwn(CharSequence accountId) {
+        for (int i = 0; i < owned.size(); i++) {
+            String prefix = owned.get(i);
+            int same = 0;
+            while (same < prefix.length()
+                    && same < accountId.length()
+                    && prefix.charAt(same) == accountId.charAt(same)) {
+                same++;
+            }
+            if (same == prefix.length()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
