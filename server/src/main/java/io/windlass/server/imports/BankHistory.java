@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class BankHistory {
     /** The earlier row that each known row repeats. */
-    final Map<ImportedTransfer, ImportedTransfer> known = new IdentityHashMap<>();
+    final IdentityHashMap<ImportedTransfer, ImportedTransfer> known = new IdentityHashMap<>();
 
     /** The earlier rows that contradict a statement. Only their likeness can tell whether it has them. */
     final Set<ImportedTransfer> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -52,7 +53,7 @@ final class BankHistory {
     private record Step(int number, ImportedTransfer row, long day, BigDecimal before, BigDecimal after) {
         /** The step with time running backwards, so that one search serves both ends of a statement. */
         Step mirrored() {
-            return new Step(number, row, -day, after, before);
+            return new Step(number, row, -day, /* before= */ after, /* after= */ before);
         }
 
         /** Two rows that share one of these are two ways from a balance, or to it. */
@@ -94,7 +95,7 @@ final class BankHistory {
     }
 
     private static boolean continues(Step step, Step next) {
-        return step.after.equals(next.before)
+        return step.after.compareTo(next.before) == 0
                 && step.day <= next.day
                 && step.row.currency().equals(next.row.currency());
     }
@@ -219,9 +220,9 @@ final class BankHistory {
 
     /** A statement that is dated by value may end some days after the next one begins. */
     private static boolean isInterleaved(Step first, List<Step> others) {
-        return others.stream().noneMatch(step -> step.before.equals(first.before))
+        return others.stream().noneMatch(step -> step.before.compareTo(first.before) == 0)
                 && others.stream()
-                        .anyMatch(step -> step.after.equals(first.before)
+                        .anyMatch(step -> step.after.compareTo(first.before) == 0
                                 && step.day > first.day
                                 && step.day <= first.day + MovedRows.NEAR_DAYS);
     }
@@ -257,7 +258,7 @@ final class BankHistory {
         List<Step> ends = before.stream()
                 .filter(step -> arrivals.isEmpty() || arrivals.getOrDefault(step.after, 0) > 0)
                 .toList();
-        return ends.stream().anyMatch(step -> step.after.equals(first.before))
+        return ends.stream().anyMatch(step -> step.after.compareTo(first.before) == 0)
                 ? Optional.empty()
                 : ends.stream().findFirst();
     }
@@ -269,7 +270,7 @@ final class BankHistory {
 
     /** The steps around a statement. Its neighbours count however far away they are. */
     private List<Step> near(Step first, Step last) {
-        TreeMap<Long, List<Step>> days = days(first);
+        NavigableMap<Long, List<Step>> days = days(first);
         long from = Optional.ofNullable(days.lowerKey(first.day)).orElse(first.day);
         long to = Optional.ofNullable(days.higherKey(last.day)).orElse(last.day);
         return days.subMap(from - BankIds.DAYS_MAX, to + BankIds.DAYS_MAX).values().stream()
@@ -281,7 +282,7 @@ final class BankHistory {
         days(step).computeIfAbsent(step.day, any -> new ArrayList<>()).add(step);
     }
 
-    private TreeMap<Long, List<Step>> days(Step step) {
+    private NavigableMap<Long, List<Step>> days(Step step) {
         return steps.computeIfAbsent(step.row.currency(), any -> new TreeMap<>());
     }
 

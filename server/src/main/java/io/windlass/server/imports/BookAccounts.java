@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,19 +18,18 @@ import java.util.Set;
 /**
  * Finds and opens the accounts of one import.
  *
- * <p>A later file may take a customer that an import has opened below zero, and its rows have happened. So such a
- * customer has the overdraft limit that they need while they are booked. Its metadata holds its own limit meanwhile,
- * which lets the repetition of an interrupted import restore it.
+ * <p>A later file may take a customer that an import has opened below zero. Its rows have happened, so they are forced.
  */
 final class BookAccounts {
     private static final String OPENED_BY = "opened_by";
-    private static final String OWN_LIMIT = "limit_before_import";
 
     private final NodeApi node;
     private final Set<String> externals;
 
     /** Each account as the node has shown it; one that is still to be opened has only its currency. */
     private final Map<String, JsonObject> accounts = new LinkedHashMap<>();
+
+    private final Set<String> overdrawn = new HashSet<>();
 
     BookAccounts(NodeApi node, Set<String> externals) {
         this.node = node;
@@ -80,14 +80,14 @@ final class BookAccounts {
                 JsonObject opening = accounts.get(id).put("kind", kind);
                 if (isCustomer(id)) {
                     opening.put("metadata", JsonObject.of(OPENED_BY, "import"));
-                } else if (isLedger && externals.isEmpty() && sums.get(id).signum() >= 0) {
+                } else if (isLedger && externals.isEmpty()) {
                     // It may be a customer after all, and a striped account cannot become one.
                     opening.put("striped", false);
                 }
                 accounts.put(id, open(id, opening));
                 opened.get(kind).add(id);
             } else if (externals.isEmpty() && lows.containsKey(id) && isCustomer(id)) {
-                lend(id, lows.get(id), err);
+                noteOverdraft(id, lows.get(id), err);
             }
         }
         for (String kind : List.of("external", "customer")) {
@@ -121,35 +121,19 @@ final class BookAccounts {
         return node.send("PUT", path, opening);
     }
 
-    private void lend(String id, BigDecimal low, PrintStream err) throws IOException {
+    private void noteOverdraft(String id, BigDecimal low, PrintStream err) {
         JsonObject account = accounts.get(id);
-        JsonObject metadata = account.getJsonObject("metadata");
-        String limit = account.getString("overdraft_limit");
         BigDecimal lack =
                 low.add(new BigDecimal(account.getString("available"))).negate();
-        if (lack.signum() > 0 && "import".equals(metadata.getString(OPENED_BY))) {
+        boolean isImported = "import".equals(account.getJsonObject("metadata").getString(OPENED_BY));
+        if (lack.signum() > 0 && isImported && "OPEN".equals(account.getString("state"))) {
             err.println("the file overdraws the customer " + id + " by up to " + lack.toPlainString());
-            set(id, "/metadata", "metadata", metadata.put(OWN_LIMIT, metadata.getString(OWN_LIMIT, limit)));
-            set(
-                    id,
-                    "/limit",
-                    "overdraft_limit",
-                    lack.add(new BigDecimal(limit)).stripTrailingZeros().toPlainString());
+            overdrawn.add(id);
         }
     }
 
-    /** Takes back the credit that this import or an interrupted one has given. */
-    void restoreLimits() throws IOException {
-        for (Map.Entry<String, JsonObject> account : accounts.entrySet()) {
-            JsonObject metadata = account.getValue().getJsonObject("metadata", new JsonObject());
-            if (metadata.containsKey(OWN_LIMIT)) {
-                set(account.getKey(), "/limit", "overdraft_limit", metadata.remove(OWN_LIMIT));
-                set(account.getKey(), "/metadata", "metadata", metadata);
-            }
-        }
-    }
-
-    private void set(String id, String route, String member, Object value) throws IOException {
-        node.send("POST", ApiForms.accountPath(id) + route, JsonObject.of(member, value));
+    /** Whether the payments of an account have to be forced. */
+    boolean isOverdrawn(String id) {
+        return overdrawn.contains(id);
     }
 }

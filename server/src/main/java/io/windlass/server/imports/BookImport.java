@@ -65,12 +65,8 @@ public final class BookImport {
         book.skipped().forEach(err::println);
         hasValueDates =
                 node.get("/v1/info").map(info -> info.getInteger("format", 0)).orElse(0) >= 3;
-        try {
-            accounts.prepare(sorted, present, book.kind() == Book.Kind.LEDGER, err);
-            book(sorted, present);
-        } finally {
-            accounts.restoreLimits();
-        }
+        accounts.prepare(sorted, present, book.kind() == Book.Kind.LEDGER, err);
+        book(sorted, present);
         bar.show("import", sorted.size(), sorted.size());
         int skipped = book.skipped().size();
         out.accept(
@@ -265,6 +261,9 @@ public final class BookImport {
                 .put("metadata", metadata);
         if (hasValueDates) {
             transfer.put("value_date", booking.date().toString());
+        }
+        if (accounts.isOverdrawn(transfer.getString("from_account"))) {
+            transfer.put("force", true);
         }
         String description = stored(booking.description());
         return description.isEmpty() ? transfer : transfer.put("description", description);

@@ -287,8 +287,11 @@ class BankFormatsTest {
 
     @Test
     void aCurrencyThatTheHeadingOrAnotherAmountContradictsNeedsAnOption() throws IOException {
-        String card =
-                "Date,Original Amount,Currency,Amount (EUR)\n" + "2026-11-02,-20,EUR,-20\n2026-11-13,-110,USD,-100\n";
+        String card = """
+                Date,Original Amount,Currency,Amount (EUR)
+                2026-11-02,-20,EUR,-20
+                2026-11-13,-110,USD,-100
+                """;
         String bare = card.replace(" (EUR)", "");
 
         refused(card, "line 3: USD contradicts the heading, which has EUR");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.server.cli.VerbRun;
+import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -62,19 +63,11 @@ class MovingInIT {
     }
 
     @Test
-    void theRepetitionOfAnInterruptedImportRestoresTheLimit() throws IOException {
-        String rows = "2026-01-05,c-bank,cleo,50\n2026-01-06,cleo,c-shop,5\n";
-        run(rows).done();
-        server.client()
-                .post("/v1/accounts/cleo/metadata", "{\"metadata\":{\"limit_before_import\":\"0.00\"}}")
-                .expect(200);
-        server.client()
-                .post("/v1/accounts/cleo/limit", "{\"overdraft_limit\":\"70\"}")
-                .expect(200);
+    void aCustomerIsOverdrawnWithinItsPartitionToo() throws IOException {
+        run("2026-01-05,c:bank,c:cleo,50\n").done();
+        run("2026-02-01,c:cleo,c:shop,80\n").done();
 
-        run(rows).done();
-
-        account("cleo").has("/overdraft_limit", "0.00");
+        account("c:cleo").has("/posted", "-30.00").has("/overdraft_limit", "0.00");
     }
 
     @Test
@@ -114,6 +107,21 @@ class MovingInIT {
                 .get("/v1/events?consistency=strong&account_id=gus&types=account.*")
                 .toString();
         assertTrue(events.matches("(?s).*account.opened.*external.*account.limit_changed.*customer.*"), events);
+    }
+
+    @Test
+    void aGuessIsUndoneWithoutChangingAClosedMonth() throws IOException {
+        run("2026-01-05,ivy,i-shop,1\n").done();
+        server.client().put("/v1/accounts/i-bank", Bodies.account("external")).expect(201);
+        String time = server.client()
+                .post("/v1/transfers", Bodies.transfer("i-bank", "ivy", "30.00", "i-2"))
+                .expect(200)
+                .at("/time");
+        String report = "/v1/audit/trial-balance?at_time=" + time;
+        String closed = server.client().get(report).expect(200).body();
+
+        server.client().post("/v1/accounts/ivy/make-customer", "{}").expect(200);
+        assertEquals(closed, server.client().get(report).body());
     }
 
     @Test
