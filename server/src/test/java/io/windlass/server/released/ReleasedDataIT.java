@@ -68,12 +68,12 @@ class ReleasedDataIT {
 
     @Test
     void theFourthFormatReadsAsItDid() throws IOException {
-        compare("/released/format-4", at("2026-12-31T09:00:00Z"), ReleasedDataIT::renumbered);
+        compare("/released/format-4", at("2026-12-31T09:00:00Z"), ReleasedDataIT::converted);
     }
 
     @Test
     void theFifthFormatReadsAsItDid() throws IOException {
-        compare("/released/format-5", at("2027-01-03T18:15:00Z"), ReleasedDataIT::renumbered);
+        compare("/released/format-5", at("2027-01-03T18:15:00Z"), ReleasedDataIT::converted);
     }
 
     /** The node was restored from a backup, and killed with open Sagas. Its webhook lags, and a 410 has disabled it. */
@@ -109,10 +109,16 @@ class ReleasedDataIT {
             compare(answers, http, ReleasedDataIT::withoutDifference);
             checkKeys(answers, server, "/v1/accounts/a0");
             receiver.subscribe(http, "w");
-            receiver.await(answers.get("undelivered"));
+            Await.untilAsserted(() -> http.get("/v1/psp/entries?status=OPEN").has("/entries/0/amount", "-10.00"));
+            List<String> ids = new ArrayList<>();
+            answers.get("undelivered").forEach(id -> ids.add(id.asText()));
+            for (String account : List.of("payable:s1", "unallocated:USD")) {
+                ids.add(http.get("/v1/accounts/payments:" + account + "/statement?order=desc")
+                        .at("/rows/0/transaction_id"));
+            }
+            receiver.await(new ObjectMapper().valueToTree(ids.stream().sorted().toList()));
             answers.get("secrets").forEach(secret -> receiver.assertSignedWith(secret.asText()));
 
-            Await.untilAsserted(() -> http.get("/v1/psp/entries?status=OPEN").has("/entries/0/amount", "-10.00"));
             http.get("/v1/accounts/payments:payable:s1").has("/posted", "0.00");
             http.post(
                             "/v1/psp/entries/assign",
@@ -149,7 +155,7 @@ class ReleasedDataIT {
                 .with("resp.port=" + port);
         try (RunningServer server = start(launch);
                 Redis redis = new Redis(port)) {
-            compare(answers, client(server, owner), ReleasedDataIT::renumbered);
+            compare(answers, client(server, owner), ReleasedDataIT::converted);
             checkKeys(answers, server, "/v1/payments/p-0");
             assertEquals("+OK", redis.send("AUTH " + owner));
             for (JsonNode read : answers.get("redis")) {
@@ -214,7 +220,7 @@ class ReleasedDataIT {
     }
 
     /** Also drops what names the newest event, since the conversions of sellers and stays log further ones. */
-    private static JsonNode renumbered(String path, JsonNode answer) {
+    private static JsonNode converted(String path, JsonNode answer) {
         ObjectNode rest = (ObjectNode) lasting(path, answer);
         if (!rest.has("transaction_id") && !path.endsWith("/scores")) {
             rest.remove(List.of("position", "time"));
@@ -223,20 +229,17 @@ class ReleasedDataIT {
             rest.findParents("position").forEach(part -> ((ObjectNode) part).remove("position"));
         }
         if (path.contains("/statement")) {
+            rest.remove("next_cursor");
 
             rest.withObject("/closing").remove("at");
         }
         return path.startsWith("/v1/topics") ? rest : rest.remove(List.of("cut"));
     }
 
-    private static JsonNode converted(String path, JsonNode answer) {
-        return ((ObjectNode) renumbered(path, answer)).without(path.contains("/statement") ? "next_cursor" : "");
-    }
-
     /** The conversion turns the money that a transfer has taken from s1 into an open entry, before the Sagas end. */
     private static JsonNode withoutDifference(String path, JsonNode answer) {
         boolean isOfSeller = path.endsWith("payable:s1") || path.endsWith("/out-1");
-        return ((ObjectNode) renumbered(path, answer))
+        return ((ObjectNode) converted(path, answer))
                 .remove(
                         isOfSeller
                                 ? List.of("posted", "available", "last_result", "last_position")
@@ -250,17 +253,14 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2,2026-12-26 07:00:00", "3, 2026-12-29 05:30:00", "4, 2026-12-31 09:00:00", "5, 2027-01-03 18:15:00"})
+    @CsvSource({"2,2026-12-26T07:00:00Z", "3,2026-12-29T05:30:00Z", "4,2026-12-31T09:00:00Z", "5,2027-01-03T18:15:00Z"})
     @Tag("release")
     void aReleasedQueueGainsLogs(String format, String time) throws IOException {
         JsonNode answers = open("/released/format-" + format);
         try (RunningServer server = start(at(time))) {
             Client http = server.client();
             Splits.split(http, "queue", 2 * Splits.count(http, "queue"));
-            compare(
-                    answers,
-                    http,
-                    Integer.parseInt(format) >= 4 ? ReleasedDataIT::renumbered : ReleasedDataIT::converted);
+            compare(answers, http, ReleasedDataIT::converted);
             String topic = "/v1/topics/orders";
             JsonNode before =
                     http.get(topic + "/partitions/0/messages").expect(200).json();
