@@ -19,7 +19,7 @@ final class Books {
     /** The first event of a partition is the list of currencies. */
     private static final int GENESIS_EVENTS = 1;
 
-    /** A longer log has one event that begins its checkpoints, or is about to get it. */
+    /** A longer log gets three events that begin its checkpoints and its index of value dates. */
     private static final int CHECKPOINTS_AFTER = 2_000;
 
     private final Map<String, Entry> byId = new HashMap<>();
@@ -96,7 +96,7 @@ final class Books {
     /** Compares the number of events and the balances. */
     synchronized void compareSums(Seen seen) {
         long extra = seen.events() - entries.size() - balances.size() - GENESIS_EVENTS;
-        if (extra > (seen.events() > CHECKPOINTS_AFTER ? 1 : 0)) {
+        if (extra > (seen.events() > CHECKPOINTS_AFTER ? 3 : 0)) {
             find(Kind.DOUBLED, "events", extra + " are there that nobody was told of");
         } else if (extra < 0) {
             find(Kind.LOST, "events", -extra + " that somebody was told of are gone");

@@ -104,8 +104,9 @@ final class Mutator {
         }
         Raw raw = raw(random, field);
         members.put(field.name(), raw.json);
-        boolean isWrong =
-                raw.value.map(v -> field.read(v) instanceof Read.Bad<?>).orElse(true);
+        boolean isWrong = raw.value
+                .map(v -> !field.isLeftOut(v) && field.read(v) instanceof Read.Bad<?>)
+                .orElse(true);
         // An error of the JSON parser's own limits does not name the field.
         Optional<String> named = raw.value.isPresent() ? Optional.of(field.name()) : Optional.empty();
         String what = field.name() + " is " + shortened(raw.json);

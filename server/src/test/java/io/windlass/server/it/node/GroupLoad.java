@@ -110,8 +110,8 @@ final class GroupLoad implements AutoCloseable {
         NavigableMap<Long, Entry> told = entries.headMap(last, true);
         // The other events are the opening of the accounts and, first of all, the currencies.
         long untold = last - (told.size() + accounts.size() + otherEvents + 1);
-        // Soon after its 2,000th event a log gets one that begins its checkpoints.
-        assertTrue(untold == 0 || (untold == 1 && last > 2_000), untold + " events nobody was told of");
+        // Soon after its 2,000th event a log gets three that begin its checkpoints and its index of value dates.
+        assertTrue(untold == 0 || (untold > 0 && untold <= 3 && last > 2_000), untold + " events nobody was told of");
         told.values().parallelStream().forEach(entry -> stands(http, entry));
         Map<String, Long> balances = new TreeMap<>();
         accounts.forEach(account -> balances.put(account, 0L));

@@ -115,6 +115,7 @@ final class FrontDeskSimulation {
         List<String[]> settled = settlements();
         Map<String, Long> expected = new TreeMap<>(Map.of("pending", 0L, "payable", 0L, "posted", 0L));
         long[] taken = new long[Lodger.NIGHTS];
+        long returned = 0;
         for (Lodger guest : guests) {
             Map<String, Object> told = await(guest::read);
             String status = told.get("status").toString();
@@ -134,20 +135,26 @@ final class FrontDeskSimulation {
             }
             expected.merge(STAYING.contains(status) ? "pending" : "payable", card, Long::sum);
             expected.merge("posted", account, Long::sum);
+            returned += STAYING.contains(status) && guest.hasLeft ? card : 0;
             LocalDate checkOut = LocalDate.parse(told.get("check_out").toString());
             for (int i = 0; STAYING.contains(status) && today.plusDays(i).isBefore(checkOut); i++) {
                 taken[i] += ((Number) told.get("rooms")).longValue();
             }
         }
-        compareHotel(expected, faults);
+        compareHotel(expected, returned, faults);
         compareNights(taken, faults);
         return faults;
     }
 
-    private void compareHotel(Map<String, Long> expected, List<String> faults) {
+    /** The card money of guests who have left and {@code returned} may be released already. */
+    private void compareHotel(Map<String, Long> expected, long returned, List<String> faults) {
         Map<String, Object> has = new TreeMap<>(
                 ask(books.payments(), "GET /v1/sellers/{seller_id}/balance", Map.of("seller_id", "hotel:h1")));
         has.put("posted", balance("hotel:h1").get("posted"));
+        long released = Math.max(
+                0, Math.min(returned, Audit.units(has.getOrDefault("payable", "0")) - expected.get("payable")));
+        expected.merge("payable", released, Long::sum);
+        expected.merge("pending", -released, Long::sum);
         expected.forEach((name, sum) -> {
             if (Audit.units(has.getOrDefault(name, "0")) != sum) {
                 faults.add("money: the hotel has " + has + ", not " + expected);

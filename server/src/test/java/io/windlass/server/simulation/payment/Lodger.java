@@ -29,6 +29,9 @@ final class Lodger {
     /** The reservation; empty if the draft was refused. */
     String id = "";
 
+    /** Whether a check-out or a no-show was accepted, which releases card money although a check-in may undo it. */
+    boolean hasLeft;
+
     private final Errands errands;
     private final Chance chance;
     private final Audit.Books books;
@@ -91,10 +94,10 @@ final class Lodger {
 
     private void desk(Runnable then) {
         String verb = chance.pick(DESK);
-        call(
-                "POST " + PATH + "/" + verb,
-                verb.equals("cancel") ? Map.of("by", "hotel") : Map.of(),
-                answer -> then.run());
+        call("POST " + PATH + "/" + verb, verb.equals("cancel") ? Map.of("by", "hotel") : Map.of(), answer -> {
+            hasLeft |= answer instanceof Answer.Accepted && verb.matches("check-out|no-show");
+            then.run();
+        });
     }
 
     private void byCard(String endpoint, Map<String, Object> fields, Runnable then) {

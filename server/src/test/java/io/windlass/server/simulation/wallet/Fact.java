@@ -35,6 +35,7 @@ public interface Fact {
     int CLAIMED = 0x01C0;
     int CHECKPOINTS_BEGUN = 0x01C5;
     int VOLUMES_BEGUN = 0x01E9;
+    int DATES_INDEXED = 0x01ED;
     int REVERSALS_ARCHIVED = 0x01C9;
     int INDEXED = 0x01CD;
     int FORMAT_RAISED = 0x0F82;
@@ -382,6 +383,7 @@ public interface Fact {
                 || type == CLAIMED
                 || type == CHECKPOINTS_BEGUN
                 || type == VOLUMES_BEGUN
+                || type == DATES_INDEXED
                 || type == REVERSALS_ARCHIVED
                 || type == INDEXED
                 || type == STRIPED

@@ -26,7 +26,7 @@ public record Receivers(TableSource source) {
     public Optional<Rejection> refusal(int tenant, String accountId, int currency) {
         return view(name(tenant, accountId))
                 .map(view -> Transfer.refusalToTake(view, 0, currency))
-                .orElse(Optional.of(WalletRejection.DESTINATION_NOT_FOUND))
+                .orElseGet(() -> source.foreignRows(Wallets.NAMES).map(any -> WalletRejection.DESTINATION_NOT_FOUND))
                 .map(Rejection.class::cast);
     }
 
