@@ -137,7 +137,7 @@ class SellersAccountsIT {
 
     @Test
     void aForcedReversalOfAPostingLeavesAnOpenEntry() {
-        Got rows = owner.get("/v1/accounts/" + PAYABLE + "/statement").has("/rows/1/owner", "/v1/payments");
+        Got rows = owner.get("/v1/accounts/" + PAYABLE + "/statement");
         String path = "/v1/transfers/" + rows.at("/rows/1/transaction_id") + "/reverse";
         String body = json("{'from_account':'" + PENDING + "','transaction_id':'undo','force':%s}");
 

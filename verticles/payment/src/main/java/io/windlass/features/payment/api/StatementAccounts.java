@@ -50,8 +50,8 @@ record StatementAccounts(
     /** The pages of an account's statement that one request reads. Most of its rows are postings, and are left out. */
     private static final int PAGES_MAX = 5;
 
-    /** The ids of the postings up to format 5, which store no owner. */
-    private static final Pattern OLDER_POSTING = Pattern.compile(Ledger.PREFIX + "[0-9]+-[0-9]+-[0-9]+");
+    /** The ids of postings. */
+    private static final Pattern POSTING = Pattern.compile(Ledger.PREFIX + "[0-9]+-[0-9]+-[0-9]+[+]*");
 
     /** A page of a statement. The accounts come with its first page, or with their own cursor. */
     record FullStatement(
@@ -182,8 +182,7 @@ record StatementAccounts(
                             && !"reservation".equals(row.get("kind"))
                             && !(isPayable
                                     && "transfer".equals(row.get("kind"))
-                                    && (row.containsKey("owner")
-                                            || OLDER_POSTING.matcher(id).matches())))
+                                    && POSTING.matcher(id).matches()))
                     .map(AccountLine::ofRow)
                     .forEach(lines::add);
             return body.next().isPresent() && lines.size() < orders.limit() && page < PAGES_MAX

@@ -31,8 +31,7 @@ final class HistoryResults {
             Member.of(
                     "kind",
                     Shapes.words(List.of("transfer", "capture", "reversal", "opening", "reservation", "change"))),
-            Member.of(WalletFields.REFERENCE).orNull(),
-            Member.of("owner", Shapes.text("/v1/payments")).usually());
+            Member.of(WalletFields.REFERENCE).orNull());
 
     private static final Result BALANCE = RecordEndpoint.result(Statement.Boundary.class);
 

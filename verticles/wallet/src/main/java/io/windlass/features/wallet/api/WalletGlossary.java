@@ -108,7 +108,6 @@ public final class WalletGlossary {
                     the same id again gives the first answer.
                     transfer_id: The id of the transfer whose money goes back.
                     transfers: The transfers, decided in this order.
-                    owner: The routes of the system that owns the transfer, and refunds it.
                     value_date: The day on which the transfer counts in the books by value date, if it is not that \
                     of its booking. Setting it needs the scope operate.
                     version: Grows with each change of the account: by one, or by more after a restore.

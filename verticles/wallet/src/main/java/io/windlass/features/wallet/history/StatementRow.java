@@ -110,7 +110,6 @@ record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long befo
             WalletDocuments.textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
             out.text("kind", kind(change, note));
             WalletDocuments.textOrNull(out, "reference", note.reference());
-            note.owner().ifPresent(owner -> out.text("owner", owner.resource()));
         });
     }
 
