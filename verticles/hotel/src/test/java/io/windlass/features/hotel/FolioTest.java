@@ -267,4 +267,28 @@ class FolioTest {
         inn.ok("POST /v1/accounts/{account_id}/unfreeze", "ann");
         assertEquals(List.of(-30_000L, 25_500L, 4_500L), parties());
     }
+
+    @Test
+    void theSellersStatementHasTheOpenHoldsOfBothAccountsInAnyPeriod() {
+        book(false, 100);
+        for (String account : List.of("hotel:h1", "payments:payable:hotel:h1")) {
+            inn.ok(
+                    "POST /v1/holds",
+                    "transaction_id",
+                    "reserve",
+                    "from_account",
+                    account,
+                    "amount",
+                    "7.00",
+                    "currency",
+                    "USD");
+        }
+
+        String time = "2027-01-01T00:00:00Z";
+        String line = "'lines':[{'transaction_id':'reserve','kind':'hold','amount':'-7.00','counterparty':null";
+        has(
+                inn.client.call("GET /v1/sellers/{seller_id}/statement", "hotel:h1", "from", time, "to", time),
+                "'account_id':'hotel:h1'," + line,
+                "'account_id':'payments:payable:hotel:h1'," + line);
+    }
 }

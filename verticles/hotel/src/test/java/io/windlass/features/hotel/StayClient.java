@@ -98,12 +98,18 @@ final class StayClient {
                         onAnswer.accept(Answer.rejected(PaymentRejection.SELLER_NOT_FOUND), Map.of());
                         return;
                     }
-                    Answer answer = id.isEmpty()
-                            ? call(route.replaceFirst("\\?.*", ""))
-                            : call(route.replace("{}", "{seller_id}"), id);
+                    Answer answer = nested(route, id);
                     onAnswer.accept(answer, answer instanceof Answer.Accepted ? Inn.members(answer) : Map.of());
                 });
         return Conformance.checked(served.endpoint, serve(node.hosts.get(served.host), served.endpoint, request));
+    }
+
+    /** Serves a route that another one calls. */
+    private Answer nested(String route, String id) {
+        if (route.startsWith("GET /v1/holds?")) {
+            return call("GET /v1/holds", "account_id", id);
+        }
+        return id.isEmpty() ? call(route.replaceFirst("\\?.*", "")) : call(route.replace("{}", "{seller_id}"), id);
     }
 
     /** The command that the edge made of a request in the format of the node. */

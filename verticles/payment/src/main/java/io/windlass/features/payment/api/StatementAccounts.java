@@ -91,7 +91,7 @@ record StatementAccounts(
             String description,
 
             @Property(value = "Its time.", example = "2027-01-01T09:00:00.000000000Z")
-            Optional<String> time) {
+            String time) {
         static AccountLine ofRow(Map<?, ?> row) {
             return new AccountLine(
                     (String) row.get("transaction_id"),
@@ -99,7 +99,7 @@ record StatementAccounts(
                     ("debit".equals(row.get("direction")) ? "-" : "") + row.get("amount"),
                     text(row, "counterparty"),
                     text(row, "description").orElse(""),
-                    text(row, "time"));
+                    (String) row.get("time"));
         }
 
         static AccountLine ofHold(Map<?, ?> hold) {
@@ -109,7 +109,7 @@ record StatementAccounts(
                     "-" + hold.get("remaining"),
                     text(hold, "to_account"),
                     text(hold, "description").orElse(""),
-                    text(hold, "time"));
+                    (String) hold.get("time"));
         }
 
         private static Optional<String> text(Map<?, ?> members, String name) {
