@@ -49,4 +49,9 @@ public final class ShortLived {
             environment.putIfAbsent("_JAVA_OPTIONS", QUICK_COMPILER + " -XX:-AlwaysPreTouch " + QUICK_KEY_STORE);
         }
     }
+
+    /** What a script has printed, without the line in which a JVM announces these options. */
+    public static String withoutNotice(String printed) {
+        return printed.replaceAll("(?m)^Picked up _JAVA_OPTIONS: .*\n", "");
+    }
 }

@@ -133,7 +133,7 @@ public final class Workplace implements AutoCloseable {
         if (!command.contains("808[")) {
             assertEquals(0, printed.code(), () -> command + " failed:\n" + shell.errorText());
         }
-        return withPortsOfThePage(printed.output());
+        return withPortsOfThePage(ShortLived.withoutNotice(printed.output()));
     }
 
     @Override
