@@ -74,8 +74,8 @@ public final class HotelFeature
                 DocumentedFeature<Hotels> {
 
     /** The prefixes that the wallet keeps for hotels and for their payments. */
-    public static final ReservedPrefixes PREFIXES =
-            new ReservedPrefixes(List.of(Hotel.ACCOUNT, PaymentOrder.HOME), List.of(PaymentOrder.HOME));
+    public static final ReservedPrefixes PREFIXES = new ReservedPrefixes(
+            List.of(Hotel.ACCOUNT, PaymentOrder.HOME), List.of(PaymentOrder.HOME), PaymentOrder::companion);
 
     private static final int DUE_MAX = 1_000;
 

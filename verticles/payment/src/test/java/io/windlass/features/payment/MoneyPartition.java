@@ -1,6 +1,7 @@
 package io.windlass.features.payment;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.WalletFeature;
@@ -33,6 +34,7 @@ import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,8 +49,8 @@ import java.util.function.Supplier;
  * stay pending until {@link #commit}, and {@link #kill} loses them.
  */
 public final class MoneyPartition {
-    static final WalletFeature WALLET =
-            new WalletFeature(Map.of(), new ReservedPrefixes(List.of(Ledger.PREFIX), List.of(Ledger.PREFIX)));
+    static final WalletFeature WALLET = new WalletFeature(
+            Map.of(), new ReservedPrefixes(List.of(Ledger.PREFIX), List.of(Ledger.PREFIX), PaymentOrder::companion));
 
     /** 2027-01-15T08:00:00Z. */
     static final long START_NANOS = 1_800_000_000_000_000_000L;
@@ -58,6 +60,7 @@ public final class MoneyPartition {
     private final Tables tables;
     private final Aged aged;
     private final List<Event<?>> log = new ArrayList<>();
+    private final Map<Long, Moment> moments = new HashMap<>();
     private final List<Consumer<MoneyPartition>> replays = new ArrayList<>();
     private final List<Consumer<Sink>> writers = new ArrayList<>();
     private int committedCount;
@@ -145,6 +148,7 @@ public final class MoneyPartition {
         @SuppressWarnings("unchecked")
         private void apply(Event<?> event, Moment moment) {
             log.add(event.withoutResults());
+            moments.put(moment.sequence(), moment);
             writers.add(feature instanceof PaymentFeature ? sink -> PaymentLog.write(event, moment, sink) : sink -> {});
             replays.add(
                     other -> (feature instanceof PaymentFeature ? other.payments : other.wallet).apply(event, moment));
@@ -157,7 +161,7 @@ public final class MoneyPartition {
         Answer answer(Finding<S> finding) {
             if (finding instanceof Finding.Logged<S> logged) {
                 Event<S> event = (Event<S>) log.get((int) logged.sequence() - 1);
-                return answer(read(() -> logged.reader().read(committed, event, moment(logged.sequence()))));
+                return answer(read(() -> logged.reader().read(committed, event, moments.get(logged.sequence()))));
             }
             return ((Finding.Found<S>) finding).answer();
         }

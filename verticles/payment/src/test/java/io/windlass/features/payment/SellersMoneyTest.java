@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,116 @@ class SellersMoneyTest {
                 .collect(Collectors.toSet());
 
         assertEquals(writing, new WalletDraws(shop::wallet, new SplittableRandom(0)).routes());
+    }
+
+    private void goLive() {
+        assertHas(shop.call("PUT /v1/psp/stripe", "secret_key", "sk_live_1", "webhook_secret", "whsec_1"), "live");
+        rest();
+    }
+
+    @Test
+    void adjustmentsOfTheSandboxStayWithItsMoney() {
+        move("transfers", "bonus", "world", PAYABLE, "20.00");
+        move("transfers", "ours", FEES, "world", "2.00");
+        move("holds", "reserve", PAYABLE, FEES, "10.00");
+
+        goLive();
+
+        assertHas(shop.balance(), "'payable':'0.00'");
+        assertEquals(
+                List.of(0L, 4_700L, 0L, 100L),
+                Stream.of("payable:s1", "sandbox:payable:s1", "fees:USD", "sandbox:fees:USD")
+                        .map(shop.node::posted)
+                        .toList());
+        assertHas(
+                shop.wallet(
+                        "POST /v1/holds/{hold_id}/capture",
+                        "hold_id",
+                        "reserve",
+                        "from_account",
+                        PAYABLE,
+                        "transaction_id",
+                        "c"),
+                "hold-already-voided");
+    }
+
+    @Test
+    void aFineOfTheSandboxIsNotReversedIntoLiveMoney() {
+        move("transfers", "fine", PAYABLE, "world", "10.00");
+        goLive();
+        move("transfers", "live-fine", PAYABLE, "world", "1.00");
+
+        assertHas(reverse("fine"), "invalid-field to_account");
+        assertHas(reverse("live-fine"), "SUCCEEDED");
+        assertHas(shop.balance(), "'payable':'0.00'");
+    }
+
+    private String reverse(String id) {
+        return shop.wallet(
+                "POST /v1/transfers/{transfer_id}/reverse",
+                "transfer_id",
+                id,
+                "from_account",
+                PAYABLE,
+                "transaction_id",
+                "undo-" + id);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "payments:owed:USD, invalid-field",
+        "payments:sandbox:written-off:s1, invalid-field",
+        "payments:mine, payments:mine",
+        "payments:payable:s2, payments:payable:s2"
+    })
+    void aClientOpensNoAccountInWhichOnlyPaymentsBook(String account, String answer) {
+        assertHas(
+                shop.wallet(
+                        "PUT /v1/accounts/{account_id}", "account_id", account, "currency", "USD", "affinity", true),
+                answer);
+    }
+
+    @Test
+    void theUpgradeNeverPaysTheMoneyOfAHoldTwice() {
+        shop = delivered(5);
+        move("holds", "reserve", PAYABLE, FEES, "10.00");
+        shop.node.format = FormatFeature.NEWEST;
+        rest();
+        String assign = "POST /v1/psp/entries/assign";
+
+        assertHas(shop.balance(), "'payable':'27.00'");
+        assertHas(shop.call(assign, "entry_id", "holds-sandbox-s1", "accept", true, "reason", "ours"), "invalid-field");
+        assertHas(shop.call(assign, "entry_id", "holds-sandbox-s1", "seller_id", "s1", "reason", "agreed"), "DONE");
+        shop.wallet(
+                "POST /v1/holds/{hold_id}/void", "hold_id", "reserve", "from_account", PAYABLE, "transaction_id", "v");
+        assertHas(shop.balance(), "'payable':'27.00'");
+    }
+
+    @Test
+    void theDebtOfAHotelsOwnAccountIsNotEndedInSilence() {
+        shop.call("PUT /v1/sellers/{seller_id}", "seller_id", "hotel:h1", "name", "Inn", "currency", "USD");
+        shop.wallet(
+                "PUT /v1/accounts/{account_id}",
+                "account_id",
+                "hotel:h1",
+                "currency",
+                "USD",
+                "kind",
+                "system",
+                "affinity",
+                true);
+        move("transfers", "taken", "hotel:h1", "world", "5.00");
+
+        assertHas(
+                shop.call(
+                        "POST /v1/sellers/{seller_id}/end-debt",
+                        "seller_id",
+                        "hotel:h1",
+                        "amount",
+                        "5.00",
+                        "reason",
+                        "gone"),
+                "invalid-field seller_id");
     }
 
     @Test

@@ -288,7 +288,7 @@ class WalletLayoutTest {
                 new OrderPosting.PostingOrdered(new OrderPosting(arrival, owned)),
                 "AccountClaimed",
                 new OwnedAccounts.AccountClaimed(new OwnedAccounts.ClaimAccount(new OwnedAccounts.OwnedAccount(
-                        0x37, new AccountOwner("payments", AccountOwner.Access.GUARDED, "advice")))),
+                        0x37, new AccountOwner("payments", AccountOwner.Access.GUARDED, "advice"), 7))),
                 "RefundCounted",
                 new OrderRefund.RefundCounted(
                         new OrderRefund(

@@ -14,6 +14,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public sealed interface CreditCommand extends BillCommand {
             Reservation.Id reservation,
 
             @Property(value = "Your id of the credit; repeating it changes nothing.", example = "pool")
-            String creditId,
+            CommandId creditId,
 
             @Property(value = "The amount.", example = "40.00", type = AmountType.class)
             String amount,
@@ -46,7 +47,7 @@ public sealed interface CreditCommand extends BillCommand {
             }
 
             long units = read.orElseThrow();
-            Optional<Credit> known = find(bill, creditId);
+            Optional<Credit> known = find(bill, creditId.words());
             if (known.isPresent()) {
                 return known.get().kind() == Credit.Kind.GOODWILL && known.get().amount() == units
                         ? Outcome.answered(Answer.done(Booking.of(now, state)))
@@ -67,7 +68,7 @@ public sealed interface CreditCommand extends BillCommand {
                     : Outcome.logged(new BillEvent.CreditGiven(
                             this,
                             new Credit(
-                                    creditId,
+                                    creditId.words(),
                                     Credit.Kind.GOODWILL,
                                     units,
                                     reason,

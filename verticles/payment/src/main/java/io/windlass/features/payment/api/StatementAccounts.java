@@ -122,7 +122,7 @@ record StatementAccounts(
         boolean isFirst = orders.cursor().isEmpty() && adjustmentsCursor.isEmpty() && hotelAccountCursor.isEmpty();
         boolean showsHotel = sellerId.startsWith(HOTEL) && (isFirst || hotelAccountCursor.isPresent());
         return partitions -> (showsHotel
-                        ? lines(request, sellerId, hotelAccountCursor, false)
+                        ? lines(request, new ShownAccount(sellerId, false, 0), hotelAccountCursor)
                         : Plan.<Payments, Optional<AccountLines>>done(Optional.empty()))
                 .then(hotel -> orderLines(partitions, hotel.isPresent())
                         .then(page -> adjustments(request, isFirst)
@@ -143,50 +143,45 @@ record StatementAccounts(
         return !isFirst && adjustmentsCursor.isEmpty()
                 ? Plan.done(Optional.empty())
                 : Plan.read(Home.route(orders.tenant()), new FindPayable(orders.seller()))
-                        .then(account -> lines(request, account, adjustmentsCursor, true));
+                        .then(account -> lines(request, account, adjustmentsCursor));
     }
 
     /** Empty if the account is missing. The right to read a seller includes its accounts. */
     private Step<Payments, Optional<AccountLines>> lines(
-            Request request, String account, Optional<String> cursor, boolean isPayable) {
+            Request request, ShownAccount account, Optional<String> cursor) {
         List<AccountLine> lines = new ArrayList<>();
         Step<Payments, Boolean> holds = cursor.isPresent()
                 ? Plan.done(true)
-                : call(request, "GET /v1/holds?limit=1000&account_id={}", account, cursor)
+                : call(request, "GET /v1/holds?limit=1000&account_id={}", account.id, cursor)
                         .map(page -> lines.addAll(
                                 items(page, "holds").map(AccountLine::ofHold).toList()));
-        return holds.then(any -> read(request, account, cursor, isPayable, lines, 1))
-                .map(next -> Optional.of(new AccountLines(account, List.copyOf(lines), next)))
+        return holds.then(any -> read(request, account, cursor, lines, 1))
+                .map(next -> Optional.of(new AccountLines(account.id, List.copyOf(lines), next)))
                 .recover(why -> isMissing(why) ? Plan.done(Optional.empty()) : Plan.refuse(why));
     }
 
     /** Adds lines until the page is full, and gives the cursor of the rest. */
     private Step<Payments, Optional<String>> read(
-            Request request,
-            String account,
-            Optional<String> cursor,
-            boolean isPayable,
-            List<AccountLine> lines,
-            int page) {
-        long first = orders.period().firstNanos();
+            Request request, ShownAccount account, Optional<String> cursor, List<AccountLine> lines, int page) {
+        long first = Math.max(orders.period().firstNanos(), account.sinceNanos);
         long end = orders.period().lastNanos() + 1;
         if (first >= end) {
             return Plan.done(Optional.empty());
         }
 
-        String route = "GET /v1/accounts/{}/statement?order=desc&limit=" + (isPayable ? 1_000 : orders.limit())
+        String route = "GET /v1/accounts/{}/statement?order=desc&limit=" + (account.isPayable ? 1_000 : orders.limit())
                 + "&from=" + Timestamps.format(first) + (end == Long.MAX_VALUE ? "" : "&to=" + Timestamps.format(end));
-        return call(request, route, account, cursor).then(body -> {
+        return call(request, route, account.id, cursor).then(body -> {
             items(body, "rows")
                     .filter(row -> row.get("transaction_id") instanceof String id
                             && !"reservation".equals(row.get("kind"))
-                            && !(isPayable
+                            && !(account.isPayable
                                     && "transfer".equals(row.get("kind"))
                                     && POSTING.matcher(id).matches()))
                     .map(AccountLine::ofRow)
                     .forEach(lines::add);
             return body.next().isPresent() && lines.size() < orders.limit() && page < PAGES_MAX
-                    ? read(request, account, body.next(), isPayable, lines, page + 1)
+                    ? read(request, account, body.next(), lines, page + 1)
                     : Plan.done(body.next());
         });
     }
@@ -205,14 +200,18 @@ record StatementAccounts(
         return why instanceof Rejected no && no.rejection().status() == 404;
     }
 
-    private record FindPayable(Seller.Id id) implements RowLookup<Payments, String> {
+    /** An account of the statement. Its lines before {@code sinceNanos} are those of another provider. */
+    private record ShownAccount(String id, boolean isPayable, long sinceNanos) {}
+
+    private record FindPayable(Seller.Id id) implements RowLookup<Payments, ShownAccount> {
         @Override
-        public String read(Payments committed, Moment now) {
-            return Ledger.PREFIX
+        public ShownAccount read(Payments committed, Moment now) {
+            String account = Ledger.PREFIX
                     + committed
                             .books
                             .accounts(id.tenant(), committed.shownPsp(id.tenant()))
                             .name(Ledger.PAYABLE + id.sellerId());
+            return new ShownAccount(account, true, committed.ledger.receivers.sinceNanos(id.tenant(), account));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Seller;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.results.ComputedEvent;
 import io.windlass.kernel.rule.Moment;
@@ -104,7 +105,11 @@ public record ConvertSellers(List<Seller.Id> ids, List<PendingTransfer.Id> refus
         @Override
         public void compute(Payments state, Moment moment) {
             cause.refused.forEach(id -> state.ledger.repeat(state.postings.get(id), moment));
-            cause.ids.forEach(id -> state.accounts.adopt(state.seller(id), moment));
+            for (Seller.Id id : cause.ids) {
+                Denomination money = state.seller(id).money();
+                state.accounts.adopt(state.seller(id), moment);
+                state.books.noteHolder(id.tenant(), Ledger.FEES + money.code(), money);
+            }
         }
     }
 }

@@ -197,8 +197,7 @@ public record Sorting(Payments state, Moment moment) {
     private void move(ProviderTotal total) {
         Accounts to = state.books.accounts(total.id().tenant(), total.id().psp());
         if (to.isApart() != total.isApart()) {
-            state.books.totals.put(new ProviderTotal(total.id(), to.isApart(), total.money(), total.balance()));
-            state.ledger.move(Position.of(total), to, Purpose.of(Ledger.MOVED), moment);
+            state.books.setApart(total, moment);
             if (total.id().account().startsWith(Ledger.PAYABLE)) {
                 String sellerId = total.id().account().substring(Ledger.PAYABLE.length());
                 state.older.count(total.accounts(), sellerId, 0, -total.balance(), moment);

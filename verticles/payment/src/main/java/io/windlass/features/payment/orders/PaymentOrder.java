@@ -3,6 +3,7 @@ package io.windlass.features.payment.orders;
 import io.windlass.features.payment.provider.Fees;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.LedgerJournal;
 import io.windlass.features.payment.state.Orderer;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
@@ -37,6 +38,14 @@ public record PaymentOrder(
 
     /** The name of a buyer after an erasure. */
     public static final String ERASED = "erased";
+
+    /** For an account that payments open with its first posting, one that they have opened with its seller. */
+    public static Optional<String> companion(String accountId) {
+        return Optional.of(accountId)
+                .filter(id -> id.startsWith(HOME))
+                .flatMap(id -> LedgerJournal.companion(id.substring(HOME.length())))
+                .map(account -> HOME + account);
+    }
 
     /**
      * The reply address of the ordering feature.

@@ -10,8 +10,10 @@ import io.windlass.features.payment.state.PayoutSchedule;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
@@ -264,6 +266,18 @@ public sealed interface PayoutCommand extends PaymentCommand {
             Seller seller = state.seller(id);
             Psp psp = state.balancePsp(id.tenant(), ofNode);
             long debt = state.accounts.debt(seller, psp);
+            if (debt <= 0
+                    && state.ledger
+                            .receivers
+                            .find(id.tenant(), id.sellerId())
+                            .filter(own -> own.isSystem() && own.posted() < 0)
+                            .isPresent()) {
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "seller_id",
+                        "the debt is in the account " + id.sellerId()
+                                + ", of which payments keep no books: transfer the amount to that account"));
+            }
             if (debt <= 0) {
                 return PaymentCommand.done(seller.shown(state));
             }

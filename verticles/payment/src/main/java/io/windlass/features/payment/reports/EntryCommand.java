@@ -15,6 +15,7 @@ import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.ProviderEntry.Match;
 import io.windlass.features.payment.state.ProviderEntry.Status;
 import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.SellerAccounts;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.Retry;
@@ -102,6 +103,14 @@ public sealed interface EntryCommand extends PaymentCommand {
                         "send exactly one of order_id, seller_id, accept and other_tenant"));
             }
             ProviderEntry entry = found.get();
+            if (entry.match().sellerIds().stream()
+                    .anyMatch(held -> id.entryId().equals(SellerAccounts.holdsId(entry.psp(), held))
+                            && !sellerId.equals(Optional.of(held)))) {
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "seller_id",
+                        "assign this entry to its own seller, or the end of the holds would pay that seller twice"));
+            }
             boolean isIncome = entry.booking() == ProviderEntry.Booking.INCOME
                     && entry.match().status() == Status.MATCHED;
             if (!entry.isOpen() && !isIncome && !(otherTenant && isSharedCost(state, entry))) {

@@ -14,6 +14,8 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tables that keep the money of each provider and mode apart. The highest {@code Psp} that a
@@ -205,6 +207,44 @@ public final class Books {
         state.ledger
                 .entry(before.accounts(), money, purpose, moment)
                 .move(Ledger.PROVIDER + money.code(), id.account(), amount);
+    }
+
+    /** Moves a sum into the accounts of its provider, with the adjustments of clients. Called by events only. */
+    public void setApart(ProviderTotal total, Moment moment) {
+        ProviderTotal.Id id = total.id();
+        Accounts to = accounts(id.tenant(), id.psp());
+        state.ledger.move(Position.of(total), to, Purpose.of(Ledger.MOVED), moment);
+        totals.put(new ProviderTotal(id, to.isApart(), total.money(), total.balance()));
+        if (state.ledger.isAtomic() && to.isApart() && LedgerJournal.isOperators(id.account())) {
+            state.ledger.vacate(id.account(), to, total.money(), moment);
+        }
+    }
+
+    /**
+     * The name of an account of the operator for the money in {@code set}. Clients adjust the plain account, so all of
+     * its balance is money of the lowest provider whose total is not apart. Called by events only.
+     */
+    String operatorsName(Accounts set, String account, Denomination money, Moment moment) {
+        int tenant = set.tenant();
+        Optional<ProviderTotal> holder = Stream.of(Psp.values())
+                .flatMap(psp -> totals.find(new ProviderTotal.Id(tenant, psp, account)).stream())
+                .filter(total -> !total.isApart())
+                .findFirst();
+        boolean isOfOther =
+                holder.filter(total -> total.id().psp() != set.psp()).isPresent();
+        if (set.psp() == main(tenant) && (isOfOther || isSorted(tenant))) {
+            holder.filter(any -> isOfOther).ifPresent(total -> setApart(total, moment));
+            noteHolder(tenant, account, money);
+        }
+        return (isOfOther ? accounts(tenant, set.psp()) : set).name(account);
+    }
+
+    /** Notes that a plain account of the operator has money of the main provider. Called by events only. */
+    public void noteHolder(int tenant, String account, Denomination money) {
+        ProviderTotal.Id id = new ProviderTotal.Id(tenant, main(tenant), account);
+        if (!totals.contains(id)) {
+            totals.put(new ProviderTotal(id, false, money, 0));
+        }
     }
 
     /**

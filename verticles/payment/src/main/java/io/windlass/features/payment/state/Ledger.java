@@ -20,7 +20,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The accounts of payments in the wallet, and the postings between them.
@@ -67,8 +66,7 @@ public final class Ledger {
     public static final String MOVED = "moved to the accounts of its provider";
 
     /** The accounts that open with their first posting. */
-    private static final List<String> LATER =
-            List.of(COSTS, SETTLED, TRANSFERRED, OPENING, EXCHANGE, UNALLOCATED, OWED);
+    static final List<String> LATER = List.of(COSTS, SETTLED, TRANSFERRED, OPENING, EXCHANGE, UNALLOCATED, OWED);
 
     static final List<RowType<?>> TABLES = List.of(Opened.ROWS, Explained.ROWS, QuietOrder.ROWS);
 
@@ -156,20 +154,9 @@ public final class Ledger {
         return quiet.count() > 0;
     }
 
-    /** Takes all existing accounts that may have money of a seller from the clients of the wallet. */
-    void claim(Seller seller) {
-        int tenant = seller.id().tenant();
-        Stream.concat(
-                        accounts(seller).stream(),
-                        Stream.concat(
-                                Stream.of(WRITTEN_OFF + seller.id().sellerId()),
-                                LATER.stream().map(kind -> kind + seller.money().code())))
-                .flatMap(account -> Stream.concat(
-                        Stream.of(account),
-                        Stream.of(Psp.values()).map(psp -> new Accounts(tenant, psp, true).name(account))))
-                .filter(account -> opened.contains(new Opened.Id(tenant, account)))
-                .forEach(account -> journal.claim(tenant, account, seller.money()));
-        accounts(seller).forEach(account -> journal.claim(tenant, account, seller.money()));
+    /** Whether an account was opened by its first transfer. */
+    boolean wasOpened(int tenant, String account) {
+        return opened.contains(new Opened.Id(tenant, account));
     }
 
     /** Starts transfers within one set of accounts. */
@@ -183,6 +170,16 @@ public final class Ledger {
         Entry entry = entry(from, position.money(), purpose, moment);
         position.balances()
                 .forEach((account, amount) -> entry.post(entry.name(from, account), entry.name(to, account), amount));
+    }
+
+    /** Moves the rest of a plain account that clients adjust into the set {@code to}, which ends their adjustments. */
+    void vacate(String account, Accounts to, Denomination money, Moment moment) {
+        entry(to, money, Purpose.of(MOVED), moment)
+                .post(
+                        account,
+                        to.name(account),
+                        journal.funds(to.tenant(), account).posted());
+        journal.vacate(to.tenant(), account, money);
     }
 
     /** Transfers with one purpose. Those of an event are numbered from 0. */
@@ -206,8 +203,11 @@ public final class Ledger {
         }
 
         private String name(Accounts set, String account) {
-            return account.startsWith(PAYABLE)
-                    ? state.accounts.payableName(set, account.substring(PAYABLE.length()), moment)
+            if (account.startsWith(PAYABLE)) {
+                return state.accounts.payableName(set, account.substring(PAYABLE.length()), moment);
+            }
+            return isAtomic() && set.psp() != Psp.NONE && LedgerJournal.isOperators(account)
+                    ? state.books.operatorsName(set, account, money, moment)
                     : set.name(account);
         }
 

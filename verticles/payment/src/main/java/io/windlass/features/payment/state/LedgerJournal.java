@@ -13,8 +13,11 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Rehearsal;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +34,7 @@ public final class LedgerJournal {
     private final Rehearsal tables;
     private final Map<Ledger.Opened.Id, Change> changes = new LinkedHashMap<>();
     private final Map<PendingTransfer.Id, Posting> postings = new LinkedHashMap<>();
+    private final Set<Ledger.Opened.Id> vacated = new LinkedHashSet<>();
 
     /** Null until a decision needs it, since the committed rows never do. */
     private Postings books;
@@ -45,19 +49,17 @@ public final class LedgerJournal {
         tables.onDiscard(() -> {
             changes.clear();
             postings.clear();
+            vacated.clear();
         });
     }
 
     /** The balances of an account after the postings so far. */
     Funds funds(int tenant, String account) {
-        Funds booked = receivers.find(tenant, Ledger.PREFIX + account).orElse(Funds.NONE);
-        long more = change(tenant, account);
-        return new Funds(
-                booked.posted() + more,
-                booked.available() + more,
-                booked.isFrozen(),
-                booked.isSystem(),
-                booked.isExternal());
+        Funds booked = receivers
+                .find(tenant, Ledger.PREFIX + account)
+                .orElse(Funds.NONE)
+                .plus(change(tenant, account));
+        return vacated.contains(new Ledger.Opened.Id(tenant, account)) ? booked.withoutHolds() : booked;
     }
 
     private long change(int tenant, String account) {
@@ -75,6 +77,14 @@ public final class LedgerJournal {
     void claim(int tenant, String account, Denomination money) {
         if (isBookable(tenant, account, money, 0)) {
             add(tenant, account, money, 0);
+        }
+    }
+
+    /** Has the holds of an account voided, and its transfers so far barred from reversals. */
+    void vacate(int tenant, String account, Denomination money) {
+        if (isBookable(tenant, account, money, 0)) {
+            claim(tenant, account, money);
+            vacated.add(new Ledger.Opened.Id(tenant, account));
         }
     }
 
@@ -126,6 +136,14 @@ public final class LedgerJournal {
                     one.money.currency());
             books().book(order, one.purpose.line(), one.purpose.labels(), OWNERSHIP, journal);
         }
+        if (!vacated.isEmpty()) {
+            books().renew(
+                            vacated.stream()
+                                    .map(id -> Receivers.name(id.tenant(), Ledger.PREFIX + id.account()))
+                                    .toList(),
+                            first.timeNanos(),
+                            journal);
+        }
         return journal.events();
     }
 
@@ -140,10 +158,22 @@ public final class LedgerJournal {
     private static AccountOwner owner(String account) {
         AccountOwner.Access access = isOf(Ledger.PAYABLE, account)
                 ? AccountOwner.Access.GUARDED
-                : Stream.of(Ledger.FEES, Ledger.DIFFERENCES, Ledger.INCOME).anyMatch(kind -> isOf(kind, account))
-                        ? AccountOwner.Access.OPEN
-                        : AccountOwner.Access.LOCKED;
+                : isOperators(account) ? AccountOwner.Access.OPEN : AccountOwner.Access.LOCKED;
         return new AccountOwner("payments", access, access == AccountOwner.Access.LOCKED ? ADVICE : "");
+    }
+
+    /** Whether an account has the operator's own money. */
+    static boolean isOperators(String account) {
+        return Stream.of(Ledger.FEES, Ledger.DIFFERENCES, Ledger.INCOME).anyMatch(kind -> isOf(kind, account));
+    }
+
+    /** For a locked account that opens with its first posting, one that opens with its seller. */
+    public static Optional<String> companion(String account) {
+        return Ledger.LATER.stream()
+                .flatMap(kind -> Accounts.subject(kind, account).stream())
+                .map(code -> Ledger.PROVIDER + code)
+                .findFirst()
+                .or(() -> Accounts.subject(Ledger.WRITTEN_OFF, account).map(seller -> Ledger.PENDING + seller));
     }
 
     /** Whether only payments move the money of an account. */

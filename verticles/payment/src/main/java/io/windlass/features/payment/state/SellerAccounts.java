@@ -8,13 +8,14 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.Receivers.Funds;
 import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The money of sellers, which is the balance of their accounts in the ledger. Clients adjust a payable account, so it
- * moves as a whole when the plain accounts change hands: it has the money of {@link Seller#psp} until then.
+ * The money of sellers, which is the balance of their accounts in the ledger. Clients adjust a payable account, so all
+ * of its balance is money of {@link Seller#psp} until it is aligned.
  */
 public final class SellerAccounts {
     private static final int BATCH = 32;
@@ -68,14 +69,15 @@ public final class SellerAccounts {
     public Funds payable(Seller seller, Psp psp) {
         int tenant = seller.id().tenant();
         Psp main = state.books.main(tenant);
-        Psp plain = seller.psp().orElse(main);
-        if (plain != main && psp == main) {
-            return Funds.NONE;
+        Funds own = funds(seller, state.books.accounts(tenant, psp), Ledger.PAYABLE);
+        Psp holder = seller.psp().orElse(main);
+        if (holder == main || (psp != main && psp != holder)) {
+            return own;
         }
-        return funds(
-                seller,
-                psp == plain ? new Accounts(tenant, psp, false) : state.books.accounts(tenant, psp),
-                Ledger.PAYABLE);
+        return psp == main
+                ? Funds.NONE
+                : funds(seller, state.books.accounts(tenant, main), Ledger.PAYABLE)
+                        .plus(own.posted());
     }
 
     private Funds funds(Seller seller, Accounts accounts, String kind) {
@@ -87,7 +89,8 @@ public final class SellerAccounts {
     String payableName(Accounts accounts, String sellerId, Moment moment) {
         Optional<Seller> seller = state.sellers
                 .find(new Seller.Id(accounts.tenant(), sellerId))
-                .filter(one -> one.psp().isPresent() && accounts.psp() != Psp.NONE);
+                .filter(one ->
+                        one.psp().filter(psp -> psp != accounts.psp()).isPresent() && accounts.psp() != Psp.NONE);
         seller.ifPresent(one -> align(one, moment));
         return (seller.isPresent() ? state.books.accounts(accounts.tenant(), accounts.psp()) : accounts)
                 .name(Ledger.PAYABLE + sellerId);
@@ -101,12 +104,10 @@ public final class SellerAccounts {
         Psp main = state.books.main(tenant);
         Psp old = seller.psp().orElse(main);
         if (old != main) {
-            long balance = payable(seller, old).posted();
-            String account = Ledger.PAYABLE + seller.id().sellerId();
+
             state.sellers.put(seller.with(seller.older(), Optional.of(main)).with(seller.paused(), 0));
-            state.ledger
-                    .entry(new Accounts(tenant, Psp.NONE, false), seller.money(), Purpose.of(Ledger.MOVED), moment)
-                    .move(account, state.books.accounts(tenant, old).name(account), balance);
+            state.ledger.vacate(
+                    Ledger.PAYABLE + seller.id().sellerId(), state.books.accounts(tenant, old), seller.money(), moment);
         }
     }
 
@@ -123,10 +124,26 @@ public final class SellerAccounts {
         List<Seller.Sums> sums =
                 providers.stream().map(psp -> state.older.at(seller, psp)).toList();
         state.sellers.put(seller.with(Seller.Sums.NONE, Optional.of(main)));
-        state.ledger.claim(seller);
+        claim(seller);
         for (int i = 0; i < providers.size(); i++) {
             adopt(state.seller(seller.id()), providers.get(i), sums.get(i), moment);
         }
+    }
+
+    /** Takes all existing accounts that may have money of a seller from the clients of the wallet. */
+    private void claim(Seller seller) {
+        int tenant = seller.id().tenant();
+        LedgerJournal journal = state.ledger.journal;
+        List<String> accounts = new ArrayList<>(Ledger.accounts(seller));
+        accounts.add(Ledger.WRITTEN_OFF + seller.id().sellerId());
+        Ledger.LATER.forEach(kind -> accounts.add(kind + seller.money().code()));
+        accounts.stream()
+                .flatMap(account -> Stream.concat(
+                        Stream.of(account),
+                        Stream.of(Psp.values()).map(psp -> new Accounts(tenant, psp, true).name(account))))
+                .filter(account -> state.ledger.wasOpened(tenant, account))
+                .forEach(account -> journal.claim(tenant, account, seller.money()));
+        Ledger.accounts(seller).forEach(account -> journal.claim(tenant, account, seller.money()));
     }
 
     private void adopt(Seller seller, Psp psp, Seller.Sums kept, Moment moment) {
@@ -137,37 +154,61 @@ public final class SellerAccounts {
         if (!after.equals(before)) {
             state.books.balances.put(after);
         }
+        String id = seller.id().sellerId();
+        Seller.Sums booked = at(seller, psp);
+        long posted = payable(seller, psp).posted();
+        state.ledger
+                .entry(state.books.accounts(seller.id().tenant(), psp), seller.money(), difference(id), moment)
+                .move(Ledger.PENDING + id, Ledger.PAYABLE + id, booked.pending() - kept.pending());
+        long surplus = booked.pending() - kept.pending() + posted - kept.payable();
+        setAside(
+                seller,
+                psp,
+                differenceId(psp, id),
+                surplus,
+                "earlier transfers were not counted: assign it to the seller to count them",
+                moment);
+        setAside(
+                seller,
+                psp,
+                holdsId(psp, id),
+                booked.payable() - posted,
+                "open holds were not counted: assign it to the seller to count them",
+                moment);
+    }
 
+    private void setAside(Seller seller, Psp psp, String entryId, long amount, String reason, Moment moment) {
+        if (amount == 0) {
+            return;
+        }
         int tenant = seller.id().tenant();
         String id = seller.id().sellerId();
         Denomination money = seller.money();
-        Seller.Sums booked = at(seller, psp);
-        long surplus = booked.pending() - kept.pending() + booked.payable() - kept.payable();
-        long held = payable(seller, psp).posted() - booked.payable();
-        Purpose purpose = Purpose.of("difference", "seller_id", id);
-        state.ledger
-                .entry(state.books.accounts(tenant, psp), money, purpose, moment)
-                .move(Ledger.PENDING + id, Ledger.PAYABLE + id, booked.pending() - kept.pending());
-        if (surplus != 0) {
-            state.books.book(new ProviderTotal.Id(tenant, psp, Ledger.PAYABLE + id), money, -surplus, purpose, moment);
-            state.books.book(
-                    new ProviderTotal.Id(tenant, psp, Ledger.UNALLOCATED + money.code()),
-                    money,
-                    surplus,
-                    purpose,
-                    moment);
-            state.entries.raise(
-                    new StripeFeed.Id(tenant, psp),
-                    differenceId(psp, id),
-                    new BalanceEntry.Amount(money, surplus),
-                    ProviderEntry.Booking.UNALLOCATED,
-                    List.of(id),
-                    held == 0
-                            ? "earlier transfers were not counted: assign it to the seller to count them"
-                            : "holds of " + money.format(held)
-                                    + " were not counted: assign it to the seller, or their end pays the seller twice",
-                    moment);
-        }
+        state.books.book(
+                new ProviderTotal.Id(tenant, psp, Ledger.PAYABLE + id), money, -amount, difference(id), moment);
+        state.books.book(
+                new ProviderTotal.Id(tenant, psp, Ledger.UNALLOCATED + money.code()),
+                money,
+                amount,
+                difference(id),
+                moment);
+        state.entries.raise(
+                new StripeFeed.Id(tenant, psp),
+                entryId,
+                new BalanceEntry.Amount(money, amount),
+                ProviderEntry.Booking.UNALLOCATED,
+                List.of(id),
+                reason,
+                moment);
+    }
+
+    private static Purpose difference(String sellerId) {
+        return Purpose.of("difference", "seller_id", sellerId);
+    }
+
+    /** The id of the entry for the holds that a seller had at its conversion. */
+    public static String holdsId(Psp psp, String sellerId) {
+        return "holds-" + psp.word() + "-" + sellerId;
     }
 
     static String differenceId(Psp psp, String sellerId) {

@@ -60,7 +60,7 @@ record OwnedReversal(Request request, CommandId id, int partitions) {
     }
 
     /** Checks the accounts of the legs that reverse the payment {@code original}. */
-    Step<Wallets, Answer> checkAccounts(List<Transfer> legs, CommandId original) {
+    Step<Wallets, Answer> checkAccounts(List<Transfer> legs, CommandId original, long bookedAtNanos) {
         List<Use> uses = new ArrayList<>();
         for (Transfer leg : legs) {
             if (ForcedReversal.isWanted(request)) {
@@ -71,7 +71,8 @@ record OwnedReversal(Request request, CommandId id, int partitions) {
                         Use.debit(leg.from().text(), id)));
             }
         }
-        return new OwnerCheck(request.principal(), legs.get(0).from().name(), id, uses).begin(partitions);
+        return new OwnerCheck(request.principal(), legs.get(0).from().name(), id, uses, bookedAtNanos)
+                .begin(partitions);
     }
 
     private Step<Wallets, Answer> unlessDeducted(Transfer goodwill, long wanted) {

@@ -60,7 +60,11 @@ record OwnerGuards(ReservedPrefixes prefixes) {
                         .findFirst()
                         .<Read<Verb.Intent<Wallets>>>map(prefix -> new Read.Bad<>(Prefixes.refusal(
                                 "the server opens accounts that begin with " + prefix + " with affinity")))
-                        .orElse(Read.good(intent)));
+                        .orElse(Read.good(prefixes.companion()
+                                .apply(accountId)
+                                .map(companion -> intent.guardedBy(Optional.of(behind(
+                                        intent.guard(), OwnerCheck.ofOpening(request.tenant(), accountId, companion)))))
+                                .orElse(intent))));
     }
 
     private Verb.Submit<Wallets> guard(Endpoint<Wallets> endpoint, Verb.Submit<Wallets> submit) {

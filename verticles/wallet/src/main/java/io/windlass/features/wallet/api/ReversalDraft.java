@@ -60,6 +60,8 @@ final class ReversalDraft {
     /** The day on which the original counts, once it has been found. */
     private LocalDate originalDay = LocalDate.MIN;
 
+    private long originalNanos;
+
     private ReversalDraft(Request request) {
         this.request = request;
         this.tenant = request.tenant();
@@ -148,7 +150,7 @@ final class ReversalDraft {
             return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
         }
         Transfer transfer = paid.transfer;
-        originalDay = dayOf(transfer, paid.bookedAtNanos);
+        noteTime(transfer, paid.bookedAtNanos);
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
         return single(transfer, paid.money, reversed, reversal -> route(paid, reversal));
     }
@@ -179,7 +181,7 @@ final class ReversalDraft {
             return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
 
-        originalDay = dayOf(found.head().transfer(), found.moment().timeNanos());
+        noteTime(found.head().transfer(), found.moment().timeNanos());
         Optional<String> to = request.find(WalletFields.PAID);
         List<Transaction.Part> parts = found.legs().stream()
                 .filter(part -> leg.orElse((long) part.leg()) == part.leg())
@@ -271,15 +273,16 @@ final class ReversalDraft {
                         .ofTransfers(legs));
     }
 
-    private static LocalDate dayOf(Transfer payment, long bookedAtNanos) {
-        return payment.note()
+    private void noteTime(Transfer payment, long bookedAtNanos) {
+        originalNanos = bookedAtNanos;
+        originalDay = payment.note()
                 .valueDate()
                 .orElse(LocalDate.ofInstant(Instant.EPOCH.plusNanos(bookedAtNanos), ZoneOffset.UTC));
     }
 
     private Step<Wallets, Answer> submit(List<Transfer> legs, Verb.Intent<Wallets> intent) {
         return new OwnedReversal(request, id, partitions)
-                .checkAccounts(legs, original)
+                .checkAccounts(legs, original, originalNanos)
                 .then(() -> submitIfDated(legs.get(0), intent));
     }
 

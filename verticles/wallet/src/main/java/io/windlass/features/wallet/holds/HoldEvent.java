@@ -20,6 +20,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.Moment;
@@ -248,6 +249,14 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
      */
     @Message(value = 0x0194, format = Crossings.FORMAT)
     record HoldVoided(HoldCommand.VoidHold cause, Release release) implements HoldEvent {
+        /** The void of an open hold that no client has asked for. */
+        public static HoldVoided of(Wallets state, Hold hold, CommandId id) {
+            Hold.Terms terms = hold.terms();
+            return new HoldVoided(
+                    new HoldCommand.VoidHold(new HoldCommand.Target(terms.tenant(), terms.from(), terms.holdId()), id),
+                    Release.of(state, hold));
+        }
+
         @Override
         public void evolve(Wallets state, Moment moment) {
             release.evolve(state, Hold.Status.VOIDED, moment);

@@ -25,6 +25,7 @@ import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -145,6 +146,22 @@ public final class Holds {
      */
     public List<Hold> between(long from, long to, int limit) {
         return byAccount.between(from, to, limit);
+    }
+
+    /**
+     * Returns up to {@code limit} committed holds of some payers that are still open. A decision has no index, so it
+     * reads all.
+     */
+    public List<Hold> scan(Set<Id128> payers, int limit) {
+        List<Hold> found = new ArrayList<>();
+        if (!payers.isEmpty()) {
+            open.forEach(hold -> {
+                if (found.size() < limit && payers.contains(hold.id().account())) {
+                    open.find(hold.id()).ifPresent(found::add);
+                }
+            });
+        }
+        return found;
     }
 
     /** The open holds that unfinished groups have claimed. Reads committed rows only. */

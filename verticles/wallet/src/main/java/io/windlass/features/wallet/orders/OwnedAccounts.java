@@ -24,8 +24,11 @@ public final class OwnedAccounts {
 
     private final Records<Long, OwnedAccount> rows;
 
-    /** An account and its owner. */
-    public record OwnedAccount(long handle, AccountOwner owner) {}
+    /** An account and its owner.
+     *
+     * @param sinceNanos the time at which the owner has moved its money to another account; 0 if it never has
+     */
+    public record OwnedAccount(long handle, AccountOwner owner, long sinceNanos) {}
 
     public OwnedAccounts(TableSource source) {
         this.rows = ROWS.in(source);
@@ -44,8 +47,8 @@ public final class OwnedAccounts {
         return (handle & HANDLE_BIT) != 0 ? handle ^ HANDLE_BIT : has(handle) ? Wallets.NOBODY : handle;
     }
 
-    public Optional<AccountOwner> find(long handle) {
-        return rows.find(handle).map(OwnedAccount::owner);
+    public Optional<OwnedAccount> find(long handle) {
+        return rows.find(handle);
     }
 
     /** Gives an account its owner. Only {@link Postings} decide it. */

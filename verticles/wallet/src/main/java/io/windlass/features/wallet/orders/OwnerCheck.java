@@ -21,8 +21,14 @@ import java.util.Optional;
  * submitted, whatever its route. A repeated request always passes, so that it gets its first answer.
  *
  * @param scope the name hash of the payer or the hold under which the request has its id
+ * @param reversedAtNanos the time of the payment that the request reverses, or {@link Long#MAX_VALUE}
  */
-public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses) implements Plan<Wallets> {
+public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses, long reversedAtNanos)
+        implements Plan<Wallets> {
+    public OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses) {
+        this(caller, scope, id, uses, Long.MAX_VALUE);
+    }
+
     /**
      * The use of an account by a request.
      *
@@ -68,6 +74,20 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
                 List.of(Use.debit(from, id), Use.credit(to, Optional.empty())));
     }
 
+    /** The check of a request to open an account in which the owner of {@code companion} will book. */
+    public static Plan<Wallets> ofOpening(int tenant, String accountId, String companion) {
+        return partitions -> Plan.read(
+                        Route.of(tenant, accountId),
+                        new IsReserved(Wallets.name(tenant, accountId), Wallets.name(tenant, companion)))
+                .then(isReserved -> isReserved
+                        ? Plan.refuse(new Malformed(
+                                FieldType.INVALID_FIELD,
+                                "account_id",
+                                "the owner of " + companion + " opens " + accountId
+                                        + " with its first posting: choose another id"))
+                        : Plan.done(Plan.OK));
+    }
+
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
         return Plan.each(
@@ -80,21 +100,32 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
     }
 
     private Step<Wallets, Answer> check(Use use) {
-        Id128 name = Wallets.name(caller.tenant(), use.accountId);
-        return Plan.read(route(use), new FindOwner(name)).then(found -> {
-            AccountOwner.Access access = found.map(AccountOwner::access).orElse(AccountOwner.Access.OPEN);
-            if (access == AccountOwner.Access.LOCKED && use.kind != Use.Kind.RELEASE) {
-                return Plan.refuse(new Malformed(
-                        FieldType.INVALID_FIELD,
-                        use.field,
-                        use.accountId + " belongs to " + found.orElseThrow().system()
-                                + ", whose books would not learn of this: "
-                                + found.orElseThrow().advice()));
-            }
-            return access == AccountOwner.Access.GUARDED
-                    ? checkAuthor(use, new DebitAuthors(route(use), name, caller.keyId()), found.orElseThrow())
-                    : Plan.done(Plan.OK);
-        });
+        return Plan.read(route(use), new FindOwner(Wallets.name(caller.tenant(), use.accountId)))
+                .then(found -> found.map(owned -> check(use, owned)).orElse(Plan.done(Plan.OK)));
+    }
+
+    private Step<Wallets, Answer> check(Use use, OwnedAccounts.OwnedAccount owned) {
+        AccountOwner owner = owned.owner();
+        boolean isMoved = reversedAtNanos < owned.sinceNanos();
+        if (owner.access() == AccountOwner.Access.LOCKED && use.kind != Use.Kind.RELEASE) {
+            return Plan.refuse(new Malformed(
+                    FieldType.INVALID_FIELD,
+                    use.field,
+                    use.accountId + " belongs to " + owner.system() + ", whose books would not learn of this: "
+                            + owner.advice()));
+        }
+        if (isMoved && use.kind != Use.Kind.RELEASE) {
+            return Plan.refuse(new Malformed(
+                    FieldType.INVALID_FIELD,
+                    use.field,
+                    owner.system() + " has since moved that money out of " + use.accountId
+                            + ": send a new transfer instead, or force"));
+        }
+        DebitAuthors authors =
+                new DebitAuthors(route(use), Wallets.name(caller.tenant(), use.accountId), caller.keyId());
+        return owner.access() == AccountOwner.Access.GUARDED
+                ? checkAuthor(isMoved ? Use.credit(use.accountId, Optional.empty()) : use, authors, owner)
+                : Plan.done(Plan.OK);
     }
 
     /** The capture of another key's hold is no debit of the caller's own. */
@@ -124,10 +155,18 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
         return Route.of(caller.tenant(), use.accountId);
     }
 
-    private record FindOwner(Id128 account) implements RowLookup<Wallets, Optional<AccountOwner>> {
+    private record FindOwner(Id128 account) implements RowLookup<Wallets, Optional<OwnedAccounts.OwnedAccount>> {
         @Override
-        public Optional<AccountOwner> read(Wallets state, Moment now) {
+        public Optional<OwnedAccounts.OwnedAccount> read(Wallets state, Moment now) {
             return OwnedAccounts.of(state).find(state.handleOf(account));
+        }
+    }
+
+    private record IsReserved(Id128 account, Id128 companion) implements RowLookup<Wallets, Boolean> {
+        @Override
+        public Boolean read(Wallets state, Moment now) {
+            return state.handleOf(account) == Wallets.NOBODY
+                    && OwnedAccounts.of(state).has(state.handleOf(companion));
         }
     }
 

@@ -1,7 +1,11 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldEvent;
+import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -13,8 +17,10 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -22,6 +28,11 @@ import java.util.function.Function;
  * stops them.
  */
 public final class Postings {
+    /** Bounds the frame. Further holds stay open until they end. */
+    private static final int VOIDS_MAX = 1_000;
+
+    private static final CommandId MOVED = CommandId.of("money-moved");
+
     private final Wallets state;
 
     public Postings(Wallets state) {
@@ -36,13 +47,36 @@ public final class Postings {
             journal.add(
                     state,
                     new OwnedAccounts.AccountClaimed(
-                            new OwnedAccounts.ClaimAccount(new OwnedAccounts.OwnedAccount(handle, owner))));
+                            new OwnedAccounts.ClaimAccount(new OwnedAccounts.OwnedAccount(handle, owner, 0))));
         }
     }
 
     /** Books a transfer between two open accounts that are bookable. */
     public <S> void book(TransferOrder order, String description, Labels labels, Ownership owner, Journal<S> journal) {
         journal.add(state, booked(order.transfer(description, labels, Optional.of(owner))));
+    }
+
+    /**
+     * Begins owned accounts anew, since their money has moved elsewhere: their holds are voided, and a reversal of an
+     * earlier transfer needs {@code force}.
+     */
+    public <S> void renew(List<Id128> accounts, long sinceNanos, Journal<S> journal) {
+        Set<Id128> holding = new HashSet<>();
+        for (Id128 account : accounts) {
+            long handle = state.handleOf(account);
+            AccountOwner owner =
+                    OwnedAccounts.of(state).find(handle).orElseThrow().owner();
+            journal.add(
+                    state,
+                    new OwnedAccounts.AccountClaimed(
+                            new OwnedAccounts.ClaimAccount(new OwnedAccounts.OwnedAccount(handle, owner, sinceNanos))));
+            if (state.view(account, state.debited()) && state.debited().held() > 0) {
+                holding.add(account);
+            }
+        }
+        for (Hold hold : Holds.of(state).scan(holding, VOIDS_MAX)) {
+            journal.add(state, HoldEvent.HoldVoided.of(state, hold, MOVED));
+        }
     }
 
     private Optional<Event<Wallets>> open(int tenant, String accountId, int currency) {

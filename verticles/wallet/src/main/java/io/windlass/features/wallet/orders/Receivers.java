@@ -20,6 +20,14 @@ public record Receivers(TableSource source) {
     /** The balances of an account in minor units, and the states that its owner heeds. */
     public record Funds(long posted, long available, boolean isFrozen, boolean isSystem, boolean isExternal) {
         public static final Funds NONE = new Funds(0, 0, false, false, false);
+
+        public Funds withoutHolds() {
+            return new Funds(posted, posted, isFrozen, isSystem, isExternal);
+        }
+
+        public Funds plus(long units) {
+            return new Funds(posted + units, available + units, isFrozen, isSystem, isExternal);
+        }
     }
 
     /** The reason why an account takes no money of a currency now. */
@@ -60,11 +68,18 @@ public record Receivers(TableSource source) {
 
     /** Whether another system keeps books of an account. */
     public boolean isOwned(int tenant, String accountId) {
-        return view(name(tenant, accountId))
-                .filter(view -> source.foreignRows(OwnedAccounts.ROWS)
-                        .orElseThrow()
-                        .contains(OwnedAccounts.ROWS.key(view.handle())))
-                .isPresent();
+        return owned(tenant, accountId).isPresent();
+    }
+
+    /** The time at which its owner has last {@link Postings#renew renewed} an account, or 0. */
+    public long sinceNanos(int tenant, String accountId) {
+        return owned(tenant, accountId)
+                .map(OwnedAccounts.OwnedAccount::sinceNanos)
+                .orElse(0L);
+    }
+
+    private Optional<OwnedAccounts.OwnedAccount> owned(int tenant, String accountId) {
+        return view(name(tenant, accountId)).flatMap(view -> new OwnedAccounts(source).find(view.handle()));
     }
 
     public static Id128 name(int tenant, String accountId) {

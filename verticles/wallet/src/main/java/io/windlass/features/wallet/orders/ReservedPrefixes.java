@@ -1,14 +1,17 @@
 package io.windlass.features.wallet.orders;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The prefixes of the accounts that other systems open. They never spread, since those systems rely on their affinity.
  *
  * @param owned those of them under which accounts may have an {@link AccountOwner}
+ * @param companion for an account that an owner opens with its first posting, one that this owner has by then
  */
-public record ReservedPrefixes(List<String> all, List<String> owned) {
-    public static final ReservedPrefixes NONE = new ReservedPrefixes(List.of(), List.of());
+public record ReservedPrefixes(List<String> all, List<String> owned, Function<String, Optional<String>> companion) {
+    public static final ReservedPrefixes NONE = new ReservedPrefixes(List.of(), List.of(), any -> Optional.empty());
 
     /** Whether an account may have an owner. Most requests end here, so it allocates nothing. */
     public boolean mayOwn(CharSequence accountId) {
