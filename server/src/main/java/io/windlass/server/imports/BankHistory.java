@@ -61,7 +61,7 @@ final class BankHistory {
             return List.of(List.of(day, "from", before), List.of(day, "to", after));
         }
 
-        /** What a row keeps if the bank changes its date or its balance. A small id may only count the rows. */
+        /** The marks that outlast a change of the row's date or balance. A small id may only count the rows. */
         List<Object> marks() {
             return List.of(List.of(before, after), row.bankId().matches("0*[0-9]{0,3}") ? number : row.bankId());
         }

@@ -50,7 +50,7 @@ public final class ShortLived {
         }
     }
 
-    /** What a script has printed, without the line in which a JVM announces these options. */
+    /** The output of a script, without the line in which a JVM announces these options. */
     public static String withoutNotice(String printed) {
         return printed.replaceAll("(?m)^Picked up _JAVA_OPTIONS: .*\n", "");
     }

@@ -47,7 +47,7 @@ final class ReleaseComparison {
     private boolean isOver;
 
     /**
-     * What is compared.
+     * The two builds of a comparison.
      *
      * @param isUpgraded whether the release runs on both nodes up to {@link Line#UPGRADE}
      * @param build a checkout that stands in for this build, if any

@@ -96,7 +96,7 @@ final class FrameSteps {
         endWords = at + END_WORDS;
     }
 
-    /** What the commit of the frame with these {@code events} has to do. */
+    /** The work that follows the commit of the frame with these {@code events}. */
     Promise seal(Consensus.Proposal events) {
         List<OutgoingRun> runs = IntStream.range(0, writers.size())
                 .mapToObj(i -> new OutgoingRun(receivers[i], writers.get(i).finish()))
