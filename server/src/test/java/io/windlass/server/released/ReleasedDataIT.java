@@ -246,9 +246,10 @@ class ReleasedDataIT {
                                 : List.of("last_position"));
     }
 
-    /** Also drops what counts the partitions. */
+    /** Also drops what counts the partitions, and the moment at which a listed hold was read. */
     private static JsonNode unparted(String path, JsonNode answer) {
         ObjectNode rest = (ObjectNode) converted(path, answer);
+        rest.path("holds").forEach(hold -> ((ObjectNode) hold).remove(List.of("position", "time")));
         return path.startsWith("/v1/topics") ? rest : rest.remove(List.of("stripes", "partitions"));
     }
 
