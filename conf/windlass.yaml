@@ -189,7 +189,9 @@ peers:              # the Raft cluster; conf/cluster.yaml is an example with thr
 
 directory:          # a Hazelcast map of leaders, for when the local replica does not know the leader
   port: 0           # the Hazelcast port; 0: disabled. Its offset from the port in peers.nodes must be
-                    # the same on all nodes. It has no authentication, and stays closed with peers.tls
+                    # the same on all nodes. It has no authentication; with peers.tls it needs directory.listen
+  listen: ""        # this node's address in a network that only the nodes reach, to which its host in
+                    # peers.nodes leads; empty: that of the peer port
 
 data:
   dir: ./data       # the data directory, which one process locks

@@ -36,7 +36,7 @@ final class HostSetup {
     private static final String PEER_PORT = ":7100";
     private static final String ASIDE = "~before-cluster";
     private static final Pattern OF_ONE_HOST =
-            Pattern.compile("node\\..*|data\\.dir|http\\.host|peers\\.listen|queue\\.advertised"
+            Pattern.compile("node\\..*|data\\.dir|http\\.host|(peers|directory)\\.listen|queue\\.advertised"
                     + "|.*\\.tls\\.(certificate|key|authority)");
 
     private final Path file;

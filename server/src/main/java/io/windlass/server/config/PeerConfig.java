@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * @param tls the mutual TLS settings; if empty, every client of the port is trusted
  * @param timeoutMillis the leader timeout
  * @param directoryPort the port of the leader directory; 0 disables it
+ * @param directoryHost the host that it listens on, in place of that of the peer port
  * @param placement the zone of this node and the number of replicas
  */
 public record PeerConfig(
@@ -44,6 +45,7 @@ public record PeerConfig(
         Optional<PeerTls> tls,
         int timeoutMillis,
         int directoryPort,
+        Optional<String> directoryHost,
         PlacementSettings placement) {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConfig.class);
 
@@ -85,6 +87,7 @@ public record PeerConfig(
                 tls(settings, hasUnnamedPeers),
                 settings.number(Setting.PEERS_TIMEOUT_MILLIS, TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX),
                 settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX),
+                directoryHost(settings),
                 placement(settings, node, nodes, switchedOff));
     }
 
@@ -148,17 +151,19 @@ public record PeerConfig(
 
     /** The members of the directory of leaders; empty if this node has none. */
     public Optional<DirectorySettings> directory() {
-        // Any client of Hazelcast can name false leaders, and fill the heap.
-        if (tls.isPresent() && directoryPort != 0) {
-            LOG.warn(
-                    "directory.port stays closed, because it cannot authenticate nodes as peers.tls does: set it to 0");
+        if (tls.isPresent() && directoryPort != 0 && directoryHost.isEmpty()) {
+            LOG.warn("directory.port stays closed, because it cannot authenticate nodes as peers.tls does: set"
+                    + " directory.listen to this node's address in a network that only the nodes reach");
             return Optional.empty();
         }
         Map<String, Address> members = alike(directoryPort, Placement.NONE);
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new DirectorySettings(
-                        cluster, node, members, listenHost().orElseThrow()));
+                        cluster,
+                        node,
+                        members,
+                        directoryHost.or(this::listenHost).orElseThrow()));
     }
 
     /**
@@ -197,6 +202,15 @@ public record PeerConfig(
                     "peers.listen is " + text + ", it has to be host or host:port, such as 0.0.0.0 or [::]");
         }
         return Optional.of(new Address(parts.group(1).replaceAll("[\\[\\]]", ""), port));
+    }
+
+    /** A wildcard, which has only zeros, names no interface. */
+    private static Optional<String> directoryHost(Settings settings) {
+        String host = settings.matching(
+                Setting.DIRECTORY_LISTEN,
+                "|(?![\\[\\]0.:]+$)(" + HOST + ")",
+                "the address of one interface, without a port");
+        return Optional.of(host.replaceAll("[\\[\\]]", "")).filter(named -> !named.isEmpty());
     }
 
     private static Optional<PeerTls> tls(Settings settings, boolean hasUnnamedPeers) {

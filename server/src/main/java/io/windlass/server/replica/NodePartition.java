@@ -103,10 +103,7 @@ public final class NodePartition {
                         .of(number)
                         .ifPresent(place -> directory.announce(number, now.term(number), version, place.nodes()));
             }
-            verticle.replicas(directory
-                    .replicas(number, version)
-                    .filter(any -> now.leader(number).isEmpty())
-                    .orElse(now.replicas(number)));
+            verticle.replicas(now.replicas(number));
         }
         // A replica that hangs in a sync hears of no election.
         boolean isNewer =

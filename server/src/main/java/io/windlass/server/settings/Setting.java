@@ -112,6 +112,7 @@ public enum Setting {
     PEERS_TLS_NAMES("auto"),
     PEERS_TIMEOUT_MILLIS("500"),
     DIRECTORY_PORT("0"),
+    DIRECTORY_LISTEN(""),
     GROUPS_MONEY_PARTITIONS("1"),
     GROUPS_MONEY_PINNING("auto"),
     GROUPS_MONEY_WRITES("direct"),

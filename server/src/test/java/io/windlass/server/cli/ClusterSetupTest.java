@@ -53,7 +53,7 @@ class ClusterSetupTest {
     void aTokenCarriesTheSharedSettingsAndStartsTheUnit() throws IOException {
         Files.createDirectories(file("a").getParent());
         Path secret = Files.writeString(directory.resolve("secret"), "hush");
-        Files.writeString(file("a"), "node.zone: east\nsmtp.password.file: " + secret);
+        Files.writeString(file("a"), "node.zone: east\ndirectory.listen: 10.0.0.1\nsmtp.password.file: " + secret);
 
         on("b", "join", init()).done();
 
@@ -63,6 +63,7 @@ class ClusterSetupTest {
         assertEquals("https://[::1]:8080", joined.text(Setting.HTTP_URL));
         assertEquals("hush", joined.text(Setting.SMTP_PASSWORD));
         assertTrue(joined.isDefault(Setting.NODE_ZONE));
+        assertTrue(joined.isDefault(Setting.DIRECTORY_LISTEN));
         assertFalse(Files.readString(file("a")).contains("hush"));
         assertFalse(Files.exists(directory.resolve("b/tls/authority.key")));
         assertEquals(

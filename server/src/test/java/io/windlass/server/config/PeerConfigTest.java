@@ -62,15 +62,27 @@ class PeerConfigTest {
     }
 
     @Test
-    void aClusterWithTlsOpensNoPortWithoutAuthentication() {
-        Map<Setting, String> values = Map.of(
+    void aClusterWithTlsOpensTheDirectoryOnlyOnAnInterfaceThatIsNamed() {
+        assertTrue(withTls("").directory().isEmpty());
+        assertEquals("10.0.0.1", withTls("10.0.0.1").directory().orElseThrow().listen());
+        assertEquals("fd00::1", withTls("[fd00::1]").directory().orElseThrow().listen());
+        for (String unnamed : List.of("0.0.0.0", "[::]", "0", "10.0.0.1:7200")) {
+            String why = assertThrows(SettingsException.class, () -> withTls(unnamed))
+                    .getMessage();
+            assertTrue(why.contains("directory.listen"), why);
+        }
+    }
+
+    private static PeerConfig withTls(String directoryHost) {
+        return PeerConfig.of(new Settings(Map.of(
                 Setting.NODE_ID, "a",
                 Setting.PEERS_NODES, THREE,
+                Setting.PEERS_LISTEN, "0.0.0.0",
                 Setting.DIRECTORY_PORT, "7200",
+                Setting.DIRECTORY_LISTEN, directoryHost,
                 Setting.PEERS_TLS_CERTIFICATE, "a.crt",
                 Setting.PEERS_TLS_KEY, "a.key",
-                Setting.PEERS_TLS_AUTHORITY, "authority.crt");
-        assertTrue(PeerConfig.of(new Settings(values)).directory().isEmpty());
+                Setting.PEERS_TLS_AUTHORITY, "authority.crt")));
     }
 
     @Test

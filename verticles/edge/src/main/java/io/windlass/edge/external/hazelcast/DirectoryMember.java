@@ -6,7 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.HashMap;
@@ -22,10 +21,7 @@ import java.util.concurrent.TimeoutException;
  * @param shared the cluster-wide map of leaders by partition
  */
 record DirectoryMember(
-        HazelcastInstance instance,
-        HazelcastClusterManager manager,
-        Vertx vertx,
-        AsyncMap<Integer, JsonObject> shared) {
+        HazelcastInstance instance, HazelcastClusterManager manager, Vertx vertx, AsyncMap<Integer, String> shared) {
     /** Longer than the cluster needs to evict an unresponsive member. */
     private static final int WAIT_SECONDS = 2 * MemberConfig.SILENCE_SECONDS;
 
@@ -47,7 +43,7 @@ record DirectoryMember(
                     manager,
                     vertx,
                     vertx.sharedData()
-                            .<Integer, JsonObject>getClusterWideMap("leaders")
+                            .<Integer, String>getClusterWideMap("leads")
                             .await());
         } catch (Exception e) {
             instance.getLifecycleService().terminate();

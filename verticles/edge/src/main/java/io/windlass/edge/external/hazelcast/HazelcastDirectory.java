@@ -68,10 +68,8 @@ public final class HazelcastDirectory implements Directory {
     }
 
     @Override
-    public Optional<List<String>> replicas(int partition, long version) {
-        return Optional.ofNullable(known.get(partition))
-                .filter(lead -> lead.version() > version)
-                .map(Lead::replicas);
+    public List<String> replicas(int partition) {
+        return Optional.ofNullable(known.get(partition)).map(Lead::replicas).orElse(List.of());
     }
 
     @Override

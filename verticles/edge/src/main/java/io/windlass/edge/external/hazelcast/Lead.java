@@ -13,12 +13,14 @@ import java.util.List;
  * @param replicas the nodes to which that assigns the partition
  */
 record Lead(int term, String node, long version, List<String> replicas) {
-    /** Converts to JSON, because the shared map accepts only types that Vert.x can serialize. */
-    JsonObject shared() {
-        return JsonObject.of("term", term, "node", node, "version", version, "replicas", new JsonArray(replicas));
+    /** A text, because Vert.x would share an object with the name of its class. */
+    String shared() {
+        return JsonObject.of("term", term, "node", node, "version", version, "replicas", new JsonArray(replicas))
+                .encode();
     }
 
-    static Lead of(JsonObject shared) {
+    static Lead of(String text) {
+        JsonObject shared = new JsonObject(text);
         return new Lead(
                 shared.getInteger("term"),
                 shared.getString("node"),

@@ -1,7 +1,6 @@
 package io.windlass.edge.external.hazelcast;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
 import io.windlass.edge.listener.Address;
@@ -53,8 +52,7 @@ final class MemberConfig {
         config.setProperty("hazelcast.local.localAddress", settings.listen());
         config.setClusterName(settings.cluster());
         config.getMetricsConfig().setEnabled(false);
-        // Restrict Java deserialization to a few safe classes.
-        config.getSerializationConfig().setJavaSerializationFilterConfig(new JavaSerializationFilterConfig());
+        NoJavaObjects.in(config);
         // Vert.x needs this attribute to identify a member that it did not create.
         config.getMemberAttributeConfig()
                 .setAttribute("__vertx.nodeId", UUID.randomUUID().toString());

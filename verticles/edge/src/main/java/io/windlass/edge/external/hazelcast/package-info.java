@@ -10,7 +10,8 @@
  * configured.
  *
  * <p>This edition of Hazelcast has neither authentication nor TLS, so only the nodes should be able
- * to reach the member port. The JVM options that Hazelcast asks for are omitted; only its own
- * metrics need them.
+ * to reach the member port. A member deserializes no Java objects, and an entry only names a node to
+ * ask over the peer link. The JVM options that Hazelcast asks for are omitted; only its own metrics
+ * need them.
  */
 package io.windlass.edge.external.hazelcast;

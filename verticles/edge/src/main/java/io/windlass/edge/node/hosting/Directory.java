@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The partition leaders as announced by the nodes: a hint that may be stale. Any thread; never
+ * The partition leaders as announced by the nodes: a hint that may be stale or false. Any thread; never
  * blocks.
  */
 public interface Directory {
@@ -32,9 +32,9 @@ public interface Directory {
         announce(partition, term);
     }
 
-    /** The nodes of a partition, if its leader has announced a placement after {@code version}. */
-    default Optional<List<String>> replicas(int partition, long version) {
-        return Optional.empty();
+    /** The nodes of a partition, as its leader has announced them; empty if it has not. */
+    default List<String> replicas(int partition) {
+        return List.of();
     }
 
     /** The node that announced the highest term for {@code partition}. */

@@ -1,5 +1,6 @@
 package io.windlass.edge.node.hosting;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,13 +42,24 @@ public final class KnownLeader {
         this.directory = directory;
     }
 
-    /**
-     * Returns the current leader. Ignores a directory entry that names the leader just lost,
-     * because the directory may be slow to update.
-     */
+    /** Returns the current leader, as the replica here or another node has named it. */
     public Leader leader() {
         Leader known = leader;
-        return known.isKnown() && !isOutdated ? known : new Leader(false, reported.or(this::listed));
+        return known.isKnown() && !isOutdated ? known : new Leader(false, reported);
+    }
+
+    /**
+     * Like {@link #leader}, or else the directory's hint. Any host may have written that, so it is only a node to ask
+     * over the peer link. A hint that names the leader just lost is ignored: the directory may be slow to update.
+     */
+    public Leader toAsk() {
+        Leader known = leader();
+        return known.isKnown() ? known : new Leader(false, listed());
+    }
+
+    /** The directory's hint at the nodes with a replica, which are only nodes to ask as well. */
+    public List<String> listedReplicas() {
+        return directory.replicas(partition);
     }
 
     private Optional<String> listed() {

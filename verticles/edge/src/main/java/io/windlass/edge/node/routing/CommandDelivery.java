@@ -73,7 +73,7 @@ final class CommandDelivery {
             Runnable onDone) {
         this.partition = partition;
         this.leadership = partition.leadership();
-        this.leader = leadership.leader();
+        this.leader = leadership.toAsk();
         this.peers = peers;
         this.commands = commands;
         this.home = home;
@@ -114,7 +114,7 @@ final class CommandDelivery {
 
     private void route() {
         attempt++;
-        leader = leadership.leader();
+        leader = leadership.toAsk();
         if (leader.isHere()) {
             hint = Optional.empty();
             LocalTask.send(partition, commands, () -> comeHome(this::ended));
@@ -157,7 +157,7 @@ final class CommandDelivery {
     private void awaitLeader() {
         KnownLeader.Leader last = leader;
         leadership.await(onLeader);
-        KnownLeader.Leader now = leadership.leader();
+        KnownLeader.Leader now = leadership.toAsk();
         if (now.isKnown() && !now.equals(last)) {
             onLeader.run();
         }
@@ -187,7 +187,7 @@ final class CommandDelivery {
         comeHome(() -> {
             if (isPaused) {
                 resume(attempt);
-            } else if (isAsking && !leader.equals(leadership.leader())) {
+            } else if (isAsking && !leader.equals(leadership.toAsk())) {
                 leaveCall();
             } else if (isAsking) {
                 awaitLeader();

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Brings one task to a node with its partition, the leader first, and tries the others until one
@@ -105,7 +106,9 @@ final class RelayRun<T> {
     }
 
     private void round() {
-        partition.replicas().stream().filter(one -> !untried.contains(one)).forEach(untried::add);
+        Stream.concat(partition.replicas().stream(), partition.leadership().listedReplicas().stream())
+                .filter(one -> !untried.contains(one))
+                .forEach(untried::add);
         next();
     }
 

@@ -1,14 +1,28 @@
 package io.windlass.edge.external.hazelcast;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hazelcast.cluster.Member;
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import io.vertx.core.json.JsonObject;
+import io.vertx.spi.cluster.hazelcast.impl.ConversionUtils;
 import io.windlass.base.client.Await;
+import io.windlass.base.client.FreePort;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +67,41 @@ class HazelcastDirectoryIT {
         for (int partition = 1; partition <= 50; partition++) {
             third.awaitLeader(partition, first);
         }
+    }
+
+    @Test
+    void aMemberMakesNoJavaObjectOfWhatItIsSent() {
+        TestNode node = start(FreePort.next(), List.of());
+        node.awaitMembers(1);
+        IMap<String, Object> map = node.member().getMap("other");
+        Object wrapped = new ConversionUtils().convertParam(new JsonObject());
+
+        assertAll(Stream.of(Instant.EPOCH, wrapped, new Lead(1, "a", 0, List.of()))
+                .map(sent -> () -> assertThrows(RuntimeException.class, () -> {
+                    map.set("key", sent);
+                    map.get("key");
+                })));
+    }
+
+    @Test
+    void aFailureReachesTheMemberThatHasAsked() {
+        startAll(TestNode.freePorts(2));
+        HazelcastInstance asking = nodes.get(0).member();
+        Member other = nodes.get(1).member().getCluster().getLocalMember();
+        IMap<Integer, String> map = asking.getMap("other");
+        int key = Await.until(
+                        () -> IntStream.range(0, 100)
+                                .filter(one -> other.equals(asking.getPartitionService()
+                                        .getPartition(one)
+                                        .getOwner()))
+                                .findAny(),
+                        OptionalInt::isPresent)
+                .orElseThrow();
+
+        String why =
+                assertThrows(HazelcastException.class, () -> map.unlock(key)).getMessage();
+
+        assertTrue(why.contains("not owner of the lock"), why);
     }
 
     @Test

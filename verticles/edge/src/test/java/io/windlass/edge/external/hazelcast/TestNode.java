@@ -70,11 +70,15 @@ final class TestNode implements AutoCloseable {
 
     /** Ends the member, not the node. */
     void stopMember() {
-        for (HazelcastInstance member : Hazelcast.getAllHazelcastInstances()) {
-            if (member.getCluster().getLocalMember().getAddress().getPort() == port) {
-                member.getLifecycleService().terminate();
-            }
-        }
+        member().getLifecycleService().terminate();
+    }
+
+    HazelcastInstance member() {
+        return Hazelcast.getAllHazelcastInstances().stream()
+                .filter(member ->
+                        member.getCluster().getLocalMember().getAddress().getPort() == port)
+                .findAny()
+                .orElseThrow();
     }
 
     /** Ends at once, without a word to the others. */
