@@ -1,6 +1,8 @@
 package io.windlass.server;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.features.leaderboard.api.TagHandles;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.refunds.RefundCommand;
 import io.windlass.features.payment.refunds.RefundOrder;
@@ -65,6 +67,11 @@ final class ContractScripts {
                     .submit(new CopyRanges(
                             new CopyTopics(1, 0, 2, List.of(gone)), List.of(List.of(new Range(0, 0, 4)))));
             return run;
+        }
+        if (feature instanceof LeaderboardFeature boards) {
+            var called = new CalledFeature<>(boards);
+            called.live().submit(new TagHandles(1));
+            return new ScriptedRun(called);
         }
         if (feature instanceof WalletFeature wallet) {
             var called = new CalledFeature<>(wallet);

@@ -1,5 +1,7 @@
 package io.windlass.server.partitions;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -17,6 +19,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +34,13 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
     private static final Logger LOG = LoggerFactory.getLogger(Upgrade.class);
     private static final long PAUSE_MILLIS = 100;
     private static final long WARNING_MILLIS = 10_000;
+    private static final long LOOK_MILLIS = 1_000;
+
+    /** The looks between two reminders: an hour. */
+    private static final int REMINDER_LOOKS = 3_600;
+
+    /** The looks before the first one, in which a new cluster raises its format by itself. */
+    private static final int PATIENT_LOOKS = 3;
 
     /** The events that a partition of money logs by itself when it is created. */
     private static final long GENESIS_EVENTS = 1;
@@ -43,9 +54,10 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
         // A single node writes the newest format without logging so, and keeps it when it gets peers.
         boolean wasSingle = data.isFoundedAlone() && service.format().inUse() == Formats.FIRST;
         boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
-        boolean isNewCluster =
-                (isTracked && isNew(partitions)) || (peers.isPresent() && (wasSingle || data.hasRestored()));
-        Future<Void> begun = isNewCluster ? raiseNewData(vertx) : Future.succeededFuture();
+        // The rules tag the handles of accounts once a restored log has the format, so a single node logs it too.
+        boolean isRestored = data.hasRestored() || (peers.isEmpty() && data.incarnation() != 0);
+        boolean isNewCluster = (isTracked && isNew(partitions)) || (peers.isPresent() && wasSingle);
+        Future<Void> begun = isNewCluster || isRestored ? raiseNewData(vertx, isRestored) : Future.succeededFuture();
         long warning = vertx.setPeriodic(WARNING_MILLIS, timer -> warn());
         return begun.compose(done -> vertx.executeBlocking(() -> oldestAllowed(counts)))
                 .compose(oldest -> Future.<Void>future(raised -> raiseOldData(oldest, vertx, raised)))
@@ -71,11 +83,17 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 && partitions.standings().stream().allMatch(replica -> replica.sequence() <= GENESIS_EVENTS);
     }
 
-    /** Completes after the first attempt, and retries until all nodes have reported their formats. */
-    private Future<Void> raiseNewData(Vertx vertx) {
-        return raise().onSuccess(answer -> {
+    /**
+     * Completes after the first attempt, and retries until all nodes have reported their formats. A restored cluster
+     * opens with a majority, and the nodes that it has not heard yet join without data.
+     */
+    private Future<Void> raiseNewData(Vertx vertx, boolean isRestored) {
+        Map<String, Integer> others = new TreeMap<>(formats());
+        others.values().removeIf(format -> isRestored && format == 0);
+        return raise(others)
+                .onSuccess(answer -> {
                     if (answer instanceof Unavailable) {
-                        vertx.setTimer(PAUSE_MILLIS, timer -> raiseNewData(vertx));
+                        vertx.setTimer(PAUSE_MILLIS, timer -> raiseNewData(vertx, isRestored));
                     }
                 })
                 .mapEmpty();
@@ -120,8 +138,31 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
      */
     public Future<Answer> start() {
         return service.isOpen()
-                ? raise()
+                ? raise(formats())
                 : Future.succeededFuture(new Unavailable(Reason.STARTING, "the node is starting"));
+    }
+
+    /** Reports an {@linkplain #isUnfinished unfinished} upgrade by a meter, and hourly in the log. */
+    public void watch(Vertx vertx, MeterRegistry registry) {
+        Gauge.builder("windlass_upgrade_unfinished", () -> isUnfinished() ? 1 : 0)
+                .description("1 while all nodes could write a newer format than the cluster does")
+                .register(registry);
+        AtomicInteger looks = new AtomicInteger();
+        vertx.setPeriodic(LOOK_MILLIS, timer -> {
+            if (isUnfinished() && looks.incrementAndGet() % REMINDER_LOOKS == PATIENT_LOOKS) {
+                LOG.warn(
+                        "the cluster writes format {} and keeps its faults, although all nodes could write format {}:"
+                                + " finish the upgrade with POST /v1/cluster/format",
+                        service.format().inUse(),
+                        FormatFeature.NEWEST);
+            }
+        });
+    }
+
+    private boolean isUnfinished() {
+        return service.isOpen()
+                && !service.writes(FormatFeature.NEWEST)
+                && below(formats(), FormatFeature.NEWEST).isEmpty();
     }
 
     /** The nodes that do not read {@code format}. */
@@ -131,8 +172,7 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 .toList();
     }
 
-    private Future<Answer> raise() {
-        Map<String, Integer> others = formats();
+    private Future<Answer> raise(Map<String, Integer> others) {
         int format = others.values().stream().reduce(FormatFeature.NEWEST, Math::min);
         if (format == 0) {
             return Future.succeededFuture(new Unavailable(

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Resolves and caches account handles, which never change. */
+/** Resolves account handles, and caches them until a node refuses one, as it does after a restore. */
 final class Accounts {
     private static final int NAMES_IN_FRAME = 512;
     private static final int KEPT_MAX = 100_000;
@@ -50,6 +50,11 @@ final class Accounts {
             }
             return names.stream().map(found::get).toList();
         });
+    }
+
+    /** Forgets a handle, unless the account has been resolved anew. */
+    void forget(Account account) {
+        known.remove(account.name(), account);
     }
 
     private Future<List<Account>> ask(List<String> names) {

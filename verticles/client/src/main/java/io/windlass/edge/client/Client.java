@@ -55,7 +55,8 @@ public final class Client {
         return client.dialer.connect().map(client);
     }
 
-    /** Resolves {@code ids} to accounts, in the same order. Results are cached. */
+    /** Resolves {@code ids} to accounts, in the same order. Each is cached until a {@link #transfer} of it ends with
+     * {@code unknown-handle}. */
     public Future<List<Account>> accounts(List<String> ids) {
         return isClosed ? Future.failedFuture(closed()) : accounts.named(ids);
     }
@@ -73,7 +74,7 @@ public final class Client {
         if (isClosed) {
             return Future.failedFuture(closed());
         }
-        Single single = new Single(id, from, to, amount);
+        Single single = new Single(accounts, id, from, to, amount);
         if (!waiting.add(single)) {
             return Future.failedFuture(new ClientException(Kind.FULL, "too many pending requests"));
         }

@@ -8,6 +8,9 @@ final class Codes {
     /** The disk is full: not executed. */
     static final int STORAGE_FULL = 20;
 
+    /** No account has the handle: not executed. */
+    static final int UNKNOWN_HANDLE = 1_104;
+
     /** Overloaded, starting, no leader, leader changed: not executed. */
     private static final int NOT_NOW_FIRST = 16;
 

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /** A pending transfer and its retry state. */
 final class Single extends Pending {
+    private final Accounts accounts;
     private final UUID id;
     private final Account from;
     private final Account to;
@@ -16,7 +17,8 @@ final class Single extends Pending {
     private boolean isInFlight;
     private boolean mayBeDone;
 
-    Single(UUID id, Account from, Account to, long amount) {
+    Single(Accounts accounts, UUID id, Account from, Account to, long amount) {
+        this.accounts = accounts;
         this.id = id;
         this.from = from;
         this.to = to;
@@ -30,6 +32,14 @@ final class Single extends Pending {
 
     Promise<TransferResult> promise() {
         return promise;
+    }
+
+    void complete(TransferResult result) {
+        if (result.code() == Codes.UNKNOWN_HANDLE) {
+            accounts.forget(from);
+            accounts.forget(to);
+        }
+        promise.tryComplete(result);
     }
 
     /** Appends the transfer to a frame that is about to be sent. */

@@ -162,7 +162,7 @@ final class Singles {
             single.missed(result.isPending() || code == Codes.OUTCOME_UNKNOWN);
             again.add(single);
         } else if (waiting.remove(single)) {
-            single.promise().tryComplete(result);
+            single.complete(result);
         }
     }
 

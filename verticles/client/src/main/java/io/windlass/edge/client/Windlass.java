@@ -154,8 +154,10 @@ public final class Windlass implements AutoCloseable {
      * @return whether it succeeded, or why not
      */
     public TransferResult pay(UUID id, String from, String to, long amount) {
-        return on(one ->
-                one.accounts(List.of(from, to)).compose(both -> one.transfer(id, both.get(0), both.get(1), amount)));
+        Function<Client, Future<TransferResult>> attempt = one ->
+                one.accounts(List.of(from, to)).compose(both -> one.transfer(id, both.get(0), both.get(1), amount));
+        TransferResult result = on(attempt);
+        return result.code() == Codes.UNKNOWN_HANDLE ? on(attempt) : result;
     }
 
     /** Reserves money for {@code to}; a {@code lifetime} of zero never ends. */

@@ -17,7 +17,18 @@ public final class RestoreGap {
     /** Rows keep sequences in 48 bits. The clock reaches this one in 2048. */
     private static final long SEQUENCE_MAX = 1L << 47;
 
+    /** Bits 32 to 49 of a handle. */
+    public static final long HANDLE_TAG = ((1L << 18) - 1) << Integer.SIZE;
+
     private RestoreGap() {}
+
+    /**
+     * The {@link #HANDLE_TAG} of what is opened after a restore, which may get the number of something lost. It is
+     * never 0, the tag of what was opened before the first restore.
+     */
+    public static long handleTag(int incarnation) {
+        return (incarnation % (HANDLE_TAG >>> Integer.SIZE) + 1) << Integer.SIZE;
+    }
 
     /** A number that grows by a million each second, and that JSON keeps exact. */
     public static long micros(long nowNanos) {

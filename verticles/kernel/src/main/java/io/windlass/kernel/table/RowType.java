@@ -13,7 +13,7 @@ public interface RowType<R> {
      * The number of bits of a key that hold the row's number in a {@link #isNumbered numbered}
      * table.
      */
-    int NUMBER_BITS = 52;
+    int NUMBER_BITS = 32;
 
     /** The table's name, unique in its partition, lower case with hyphens; never changed. */
     String name();

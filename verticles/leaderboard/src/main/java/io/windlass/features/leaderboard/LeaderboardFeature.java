@@ -5,6 +5,7 @@ import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
 import io.windlass.features.leaderboard.api.ScoreExport;
+import io.windlass.features.leaderboard.api.TagHandles;
 import io.windlass.features.leaderboard.core.BoardDivision;
 import io.windlass.features.leaderboard.core.BoardHolders;
 import io.windlass.features.leaderboard.core.BoardTables;
@@ -35,11 +36,14 @@ import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.ExportedFeature;
+import io.windlass.kernel.feature.ExportedFeature.NoticePage;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.feature.FinalFileFeature;
+import io.windlass.kernel.feature.GenesisFeature;
 import io.windlass.kernel.feature.HoldingFeature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.PublishingFeature;
+import io.windlass.kernel.feature.RestoreAwareFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
@@ -59,8 +63,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
 public final class LeaderboardFeature
@@ -69,6 +75,8 @@ public final class LeaderboardFeature
                 ScheduledFeature<Leaderboards>,
                 EffectFeature<Leaderboards>,
                 SplittableFeature<Leaderboards>,
+                GenesisFeature<Leaderboards>,
+                RestoreAwareFeature<Leaderboards>,
                 SharingFeature<Leaderboards>,
                 CommittedViewFeature<Leaderboards>,
                 ExportedFeature<Leaderboards>,
@@ -85,6 +93,7 @@ public final class LeaderboardFeature
 
     private final SortedSets sets;
     private final int tombstonesKept;
+    private final IntSupplier incarnation;
 
     /** Creates the feature without an external ranking engine. */
     public LeaderboardFeature() {
@@ -97,8 +106,23 @@ public final class LeaderboardFeature
     }
 
     LeaderboardFeature(SortedSets sets, int tombstonesKept) {
+        this(sets, tombstonesKept, () -> 0);
+    }
+
+    private LeaderboardFeature(SortedSets sets, int tombstonesKept, IntSupplier incarnation) {
         this.sets = sets;
         this.tombstonesKept = tombstonesKept;
+        this.incarnation = incarnation;
+    }
+
+    @Override
+    public LeaderboardFeature in(IntSupplier cluster) {
+        return new LeaderboardFeature(sets, tombstonesKept, cluster);
+    }
+
+    @Override
+    public List<Command<Leaderboards>> genesis(Leaderboards committed) {
+        return TagHandles.due(committed, incarnation.getAsInt());
     }
 
     @Override
@@ -166,7 +190,8 @@ public final class LeaderboardFeature
 
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, Deadlines deadlines) {
-        return KeyCommand.due(committed, deadlines, tombstonesKept);
+        return Stream.concat(genesis(committed).stream(), KeyCommand.due(committed, deadlines, tombstonesKept).stream())
+                .toList();
     }
 
     @Override

@@ -104,13 +104,18 @@ public final class BoardEndpoints {
                 KeyCommand.class,
                 RunBatch.class,
                 StagingCommand.class,
-                PublishScores.class);
+                PublishScores.class,
+                TagHandles.class);
         return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own), Ranges.CHANNELS.<Leaderboards>command()))
                 .toList();
     }
 
     public static List<MessageType<Event<Leaderboards>>> events() {
-        return Stream.concat(KeyEvent.allTypes().stream(), Stream.of(Ranges.CHANNELS.<Leaderboards>event()))
+        return Stream.of(
+                        KeyEvent.allTypes(),
+                        MessageTypes.<Event<Leaderboards>>of(TagHandles.HandlesTagged.class),
+                        List.of(Ranges.CHANNELS.<Leaderboards>event()))
+                .flatMap(List::stream)
                 .toList();
     }
 

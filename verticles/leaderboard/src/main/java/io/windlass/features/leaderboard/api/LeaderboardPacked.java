@@ -15,6 +15,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.log.RestoreGap;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -38,7 +39,7 @@ public final class LeaderboardPacked {
     private static final Map<String, Integer> CODES =
             Map.of(LeaderboardFields.INVALID_ID, 1_110, UNKNOWN_LEADERBOARD, 1_111, FieldType.INVALID_FIELD, 1_112);
 
-    /** A handle holds the leaderboard's number in these low bits and its slot above them. */
+    /** A handle holds the leaderboard's number and the tag of a restore in these low bits, and its slot above them. */
     private static final int NUMBER_BITS = 52;
 
     private static final long NUMBER_MASK = (1L << NUMBER_BITS) - 1;
@@ -65,7 +66,8 @@ public final class LeaderboardPacked {
 
     /** Resolves a handle; empty if it is unknown or belongs to another tenant. */
     static Optional<Leaderboard> find(Leaderboards state, int tenant, long handle) {
-        return state.numbered(handle & NUMBER_MASK)
+        return state.numbered(handle & NUMBER_MASK & ~RestoreGap.HANDLE_TAG)
+                .filter(row -> state.tags.of(row) == (handle & RestoreGap.HANDLE_TAG))
                 .filter(row -> row.tenant() == tenant && !row.isDeleted() && state.decimals(row) == 0);
     }
 
@@ -103,18 +105,19 @@ public final class LeaderboardPacked {
                             : state.find(BoardKeys.name(tenant, id))
                                     .map(row -> state.decimals(row) > 0
                                             ? Answer.rejected(LeaderboardRejection.LEADERBOARD_HAS_DECIMALS)
-                                            : handle(rule.slot(tenant, id), row))
+                                            : handle(state, rule.slot(tenant, id), row))
                                     .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
     }
 
     /** Spread leaderboards have no handle: their scores are routed by user, not by leaderboard. */
-    private static Answer handle(long slot, Leaderboard row) {
+    private static Answer handle(Leaderboards state, long slot, Leaderboard row) {
         if (row.rules().isSpread()) {
             return Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
+        long handle = inSlot(slot, state.tags.of(row) | row.number());
         return Answer.done(out -> {
-            out.number("handle", inSlot(slot, row.number()));
+            out.number("handle", handle);
             out.number("detail", 0);
         });
     }

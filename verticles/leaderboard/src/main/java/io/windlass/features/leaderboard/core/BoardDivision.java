@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.archive.ArchivedSeason;
 import io.windlass.features.leaderboard.archive.FreedRows;
+import io.windlass.features.leaderboard.archive.HandleTags;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.BoardOptions;
@@ -54,7 +55,7 @@ public final class BoardDivision {
                         ClosedSeason.ROWS,
                         Profiles.Erasure.ROWS)
                 .copied(Lifecycle.Successor.ROWS, SpreadLog.CHANGES, Lifecycle.SeasonTie.ROWS)
-                .copied(BoardOptions.ROWS, Grace.ROWS)
+                .copied(BoardOptions.ROWS, Grace.ROWS, HandleTags.ROWS)
                 .copied(StagedSets.TABLES.toArray(RowType<?>[]::new))
                 .kept(Winners.Tally.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .kept(Winners.Unsent.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.archive.FreedRows;
+import io.windlass.features.leaderboard.archive.HandleTags;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.BoardOptions;
@@ -47,6 +48,7 @@ public final class BoardTables {
         all.addAll(SeasonArchive.TABLES);
         all.addAll(List.of(KeyLock.ROWS, BoardOptions.ROWS, Grace.ROWS));
         all.addAll(StagedSets.TABLES);
+        all.add(HandleTags.ROWS);
         return all;
     }
 }

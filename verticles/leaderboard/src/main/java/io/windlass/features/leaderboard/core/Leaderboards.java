@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.archive.FreedRows;
+import io.windlass.features.leaderboard.archive.HandleTags;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
@@ -47,6 +48,7 @@ public final class Leaderboards implements ChannelState {
     public final BoardIndex index;
     public final PastSeasons past;
     public final FreedRows freed;
+    public final HandleTags tags;
     public final Ranges ranges;
     public final Forks forks;
     public final StagedSets staged;
@@ -97,6 +99,7 @@ public final class Leaderboards implements ChannelState {
         this.index = new BoardIndex(this, source);
         this.past = new PastSeasons(this, source);
         this.freed = new FreedRows(source);
+        this.tags = new HandleTags(source);
         this.view = new LeaderboardView(this, scores);
         this.tombstones = new Tombstones(scores);
         this.lifecycle = new Lifecycle(this, source);

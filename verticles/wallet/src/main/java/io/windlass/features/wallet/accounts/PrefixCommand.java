@@ -43,8 +43,10 @@ public sealed interface PrefixCommand extends WalletCommand {
         private boolean hasAccount(Wallets state) {
             int slot = Slots.of(tenant, text);
             AccountView account = state.debited();
-            return LongStream.rangeClosed(1, state.accountCount())
-                    .map(number -> AccountProfile.handle(slot, number))
+            return state.versionGaps()
+                    .handleTags()
+                    .flatMap(tag -> LongStream.rangeClosed(1, state.accountCount())
+                            .map(number -> AccountProfile.handle(slot, tag | number)))
                     .anyMatch(handle -> state.view(handle, account)
                             && account.tenant() == tenant
                             && state.idOf(handle).startsWith(text));

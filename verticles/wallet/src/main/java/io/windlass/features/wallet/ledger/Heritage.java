@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.lineage.Ancestry;
@@ -9,7 +10,6 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.split.Forks;
-import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.util.BitSet;
@@ -146,7 +146,7 @@ public final class Heritage {
 
     /** The slot of an account's id. */
     public static int slot(long handle) {
-        return (int) (handle >>> RowType.NUMBER_BITS);
+        return (int) (handle >>> AccountProfile.SLOT_SHIFT);
     }
 
     /** Whether a stripe has begun anew since the group had so many partitions. */

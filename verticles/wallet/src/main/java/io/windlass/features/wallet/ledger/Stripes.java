@@ -48,7 +48,7 @@ public final class Stripes {
     public static final int COUNT_MAX = 1_024;
 
     /** Set in the handle that clients get for a striped account, beside the home stripe's bits. */
-    public static final long HANDLE_BIT = 1L << (RowType.NUMBER_BITS - 1);
+    public static final long HANDLE_BIT = 1L << (AccountProfile.SLOT_SHIFT - 1);
 
     public static final RowType<NamedRow> HANDLES = NamedRow.removableRows("stripe-handles");
     public static final List<RowType<?>> TABLES = List.of(Stripe.ROWS, Closing.ROWS, HANDLES);

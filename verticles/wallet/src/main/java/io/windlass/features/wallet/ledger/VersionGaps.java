@@ -2,6 +2,7 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.log.RestoreGap;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -13,6 +14,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Lets the versions that clients see go on beyond those of the writes that a restore has lost. Rows and events count
@@ -22,6 +24,7 @@ import java.util.Optional;
 public final class VersionGaps {
     public static final RecordTable<Integer, Gap> ROWS = RecordTable.of("version-gaps", Integer.class, Gap.class);
 
+    private final TableSource source;
     private final Records<Integer, Gap> rows;
 
     /**
@@ -33,6 +36,7 @@ public final class VersionGaps {
     public record Gap(int number, int incarnation, long sequence, long skipped) {}
 
     VersionGaps(TableSource source) {
+        this.source = source;
         this.rows = ROWS.in(source);
     }
 
@@ -50,6 +54,22 @@ public final class VersionGaps {
     /** The balances that the event at {@code sequence} has left, with the version that clients see. */
     public Balances shown(Balances standing, long sequence) {
         return standing.skipping(skipped(sequence));
+    }
+
+    /** The tag of the newest restore; 0 without one, and before format 6, whose releases cannot read it. */
+    long handleTag() {
+        return rows.find((int) rows.count())
+                .filter(gap -> Formats.isReached(source, 6))
+                .map(gap -> RestoreGap.handleTag(gap.incarnation))
+                .orElse(0L);
+    }
+
+    /** Every tag that the handle of an account here may have. */
+    public LongStream handleTags() {
+        return LongStream.rangeClosed(0, rows.count())
+                .map(number -> rows.find((int) number)
+                        .map(gap -> RestoreGap.handleTag(gap.incarnation))
+                        .orElse(0L));
     }
 
     /** The command that is due in a cluster of this incarnation, if any. */

@@ -2,12 +2,11 @@ package io.windlass.features.wallet.standing;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.Slots;
-import io.windlass.kernel.table.RowType;
 
 /**
  * The constant fields of an account.
  *
- * @param handle slot (12 bits) and number in the partition (52 bits), never reused
+ * @param handle slot (12 bits), 0 (2 bits), tag of a restore (18 bits) and number in the partition; never reused
  * @param name hash of tenant and id
  * @param tenant the owning tenant
  * @param currency number of its currency
@@ -28,8 +27,10 @@ public record AccountProfile(
         long metadataReference,
         long bodyHash) {
 
+    public static final int SLOT_SHIFT = 52;
+
     public static long handle(int slot, long number) {
-        return (long) slot << RowType.NUMBER_BITS | number;
+        return (long) slot << SLOT_SHIFT | number;
     }
 
     /** The handle of the account with this id and number. */

@@ -5,7 +5,6 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.RecordTable;
-import io.windlass.kernel.table.RowType;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -28,7 +27,7 @@ public record Stripe(Id128 name, long homeHandle, int first, int partitions, lon
 
     /** The number of the home stripe's partition. */
     public int home() {
-        return first + Slots.partitionIndex((int) (homeHandle >>> RowType.NUMBER_BITS), partitions);
+        return first + Slots.partitionIndex((int) (homeHandle >>> AccountProfile.SLOT_SHIFT), partitions);
     }
 
     /** The numbers of all other partitions. */
