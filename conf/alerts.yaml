@@ -214,6 +214,14 @@ groups:
           summary: "{{ $labels.instance }} has no connection to node {{ $labels.node }}"
           description: "The log of both nodes says why. The port of peers.nodes has to be open between them."
 
+      - alert: WindlassUpgradeUnfinished
+        expr: max by (job) (windlass_upgrade_unfinished) == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "All nodes could write a newer format than the cluster does"
+          description: "The faults that the new format corrects remain. Send POST /v1/cluster/format; no node can be rolled back then."
+
       - alert: WindlassClockOff
         expr: abs(windlass_clock_offset_seconds) > 0.25
         for: 1m

@@ -216,6 +216,7 @@ final class Node {
         NodeBudget budget = new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
         budget.register(registry);
         storage.register(registry);
+        upgrade.watch(vertx, registry);
         NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry, access.callers(), budget);
         return measureLoops()
                 .compose(done -> access.start())

@@ -59,6 +59,11 @@ public final class PlacedNodes implements AutoCloseable {
         return running.get(number);
     }
 
+    /** The lines that a node has logged. */
+    public List<String> log(int number) {
+        return running.get(number).log();
+    }
+
     public int binaryPort(int number) {
         return ports.first() + BINARY_PORTS + number;
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = {
             "Tests whether a running cluster is fit for production, and gives a remedy for each fault.",
-            "Needs the owner's key. Exits with 0 if all checks pass, else with 3."
+            "Needs the owner's key. Exits with 3 if a check fails; a warning does not count."
         })
 public final class CheckVerb extends Subcommand {
     @Parameters(paramLabel = "ADDRESS", description = "every node of the cluster; by default the one of --target")
@@ -43,8 +43,10 @@ public final class CheckVerb extends Subcommand {
         if (clusters > 1) {
             throw usage("these are nodes of different clusters: check one cluster at a time");
         }
-        List<CheckLine> lines = new Checklist(nodes, Instant.now().getEpochSecond()).lines();
-        lines.forEach(this::show);
+        Checklist checklist = new Checklist(nodes, Instant.now().getEpochSecond());
+        List<CheckLine> lines = checklist.lines();
+        lines.forEach(line -> show(line, false));
+        checklist.warnings().forEach(line -> show(line, true));
         long failed = lines.stream().filter(line -> !line.isOk()).count();
         if (failed > 0) {
             throw new VerbFailure(ExitCode.UNSOUND, failed + " of " + lines.size() + " checks have failed");
@@ -68,14 +70,15 @@ public final class CheckVerb extends Subcommand {
         return nodes;
     }
 
-    private void show(CheckLine line) {
-        JsonObject json = JsonObject.of("check", line.name(), "ok", line.isOk());
+    private void show(CheckLine line, boolean isWarning) {
+        JsonObject json = JsonObject.of("check", line.name(), "ok", line.isOk() || isWarning);
         if (line.isOk()) {
             print(json, "ok    " + line.name());
         } else {
             print(
-                    json.put("nodes", line.failed()).put("remedy", line.remedy()),
-                    "FAIL  " + line.name() + " (node " + String.join(", ", line.failed()) + "): " + line.remedy());
+                    json.put("nodes", line.failed()).put(isWarning ? "warning" : "remedy", line.remedy()),
+                    (isWarning ? "WARN  " : "FAIL  ") + line.name() + " (node " + String.join(", ", line.failed())
+                            + "): " + line.remedy());
         }
     }
 }

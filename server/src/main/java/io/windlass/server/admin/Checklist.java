@@ -36,6 +36,14 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
                 .toList();
     }
 
+    /** The checks that leave the exit code as it is. */
+    List<CheckLine> warnings() {
+        return List.of(each(
+                "format",
+                node -> node.values("windlass_upgrade_unfinished").noneMatch(value -> value > 0),
+                "all nodes could write a newer format, which corrects faults: send POST /v1/cluster/format"));
+    }
+
     private List<CheckLine> presence() {
         List<String> unheard = nodes.stream()
                 .flatMap(node -> ApiForms.objects(node.cluster(), "nodes").stream())

@@ -168,7 +168,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed", "5", "5-killed"})
     void everyLoggedCommandIsDecidedAsItWas(String format) throws Exception {
-        unpack("/released/format-" + format + ".zip");
+        unpack("/released/format-" + format + ".zip", data);
         BackupProcess.replay("--data", data.toString(), "--diff").done();
     }
 
@@ -176,7 +176,7 @@ class ReleasedDataIT {
     @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed", "5", "5-killed"})
     @Tag("release")
     void itsBackupPassesTheChecksOfARestore(String format, @TempDir Path place) throws IOException {
-        unpack("/released/format-" + format + ".zip");
+        unpack("/released/format-" + format + ".zip", data);
         String copy = place.resolve("copy").toString();
 
         VerbRun.of("backup", "--data", data.toString(), "--to", copy).done();
@@ -331,14 +331,14 @@ class ReleasedDataIT {
 
     /** Unpacks a data directory, and returns the answers that its release gave. */
     private JsonNode open(String format) throws IOException {
-        unpack(format + ".zip");
+        unpack(format + ".zip", data);
         try (InputStream text = getClass().getResourceAsStream(format + "-answers.json")) {
             return new ObjectMapper().readTree(text);
         }
     }
 
-    private void unpack(String name) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(getClass().getResourceAsStream(name))) {
+    static void unpack(String name, Path data) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(ReleasedDataIT.class.getResourceAsStream(name))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = data.resolve(entry.getName());
                 if (entry.isDirectory()) {

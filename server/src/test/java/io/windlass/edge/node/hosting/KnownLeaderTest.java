@@ -15,7 +15,7 @@ class KnownLeaderTest {
     void theReplicaHereIsBelievedBeforeTheDirectory() {
         nodes.of("a").announce(1, 1);
         leadership.elsewhere(Optional.of("c"));
-        assertEquals(Optional.of("c"), leadership.leader().node());
+        assertEquals(Optional.of("c"), leadership.toAsk().node());
     }
 
     @Test
@@ -23,15 +23,23 @@ class KnownLeaderTest {
         nodes.of("a").announce(1, 1);
         leadership.elsewhere(Optional.of("a"));
         leadership.elsewhere(Optional.empty());
-        assertFalse(leadership.leader().isKnown());
+        assertFalse(leadership.toAsk().isKnown());
 
         nodes.of("c").announce(1, 2);
-        assertEquals(Optional.of("c"), leadership.leader().node());
+        assertEquals(Optional.of("c"), leadership.toAsk().node());
     }
 
     @Test
     void whoLeadsTellsTheOthers() {
         leadership.here(1);
         assertEquals(Optional.of("b"), nodes.leader(1));
+    }
+
+    @Test
+    void aHintIsANodeToAskAndNoLeaderToTellOthers() {
+        nodes.of("a").announce(1, 1);
+
+        assertEquals(Optional.of("a"), leadership.toAsk().node());
+        assertFalse(leadership.leader().isKnown());
     }
 }
