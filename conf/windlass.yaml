@@ -59,6 +59,9 @@ access:
   legacy: auto      # auto: in a data directory of an earlier release, every tenant can run the cluster and
                     # scrape files and private addresses; off: only tenant 0 can
 
+secrets:
+  keys: ""          # keys that seal stored secrets, best as secrets.keys.file; the first seals, all open; empty: none
+
 hotel:
   pay:
     unowned: auto   # on: any user's token can pay a draft that has no user; off: only a key can;

@@ -16,6 +16,7 @@ import io.windlass.edge.node.routing.Relays;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.RestoreAwareFeature;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.server.backup.NodeStorage;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
@@ -37,6 +38,7 @@ import io.windlass.server.systems.LiveLocations;
 import io.windlass.server.systems.NodeAccess;
 import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
+import io.windlass.server.systems.TokenSecrets;
 import io.windlass.server.systems.UnownedDrafts;
 import java.io.IOException;
 import java.util.List;
@@ -64,6 +66,7 @@ final class Node {
     private final NodePorts ports;
     private final NodeMetrics metrics;
     private final NodeAccess access;
+    private final TokenSecrets secrets;
     private final NodeStorage storage;
     private final GroupCounts counts;
     private final UnownedDrafts drafts;
@@ -97,7 +100,9 @@ final class Node {
                 .map(settings -> new PeerNetwork(vertx, settings, registry));
         this.live = new LiveLocations(config, vertx, engines, this::link, others(), disk.root(), this::trailBytes);
         this.drafts = new UnownedDrafts(config, vertx, counts);
-        this.features = features(maker);
+        Sealing sealing =
+                config.access().sealing().apply(() -> access().callers().log().sealingKey());
+        this.features = features(maker, sealing);
         this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
         Pinning pinning = config.loops().isPinned() ? Pinning.on() : Pinning.off();
         this.machine = NodeResources.real(
@@ -117,7 +122,8 @@ final class Node {
         live.register(registry);
         OutboundWiring out =
                 new OutboundWiring(vertx, service, features, config.access().egress());
-        this.access = new NodeAccess(config, out, disk, data::clusterId, registry);
+        this.secrets = new TokenSecrets(out, sealing, peers, data::incarnation);
+        this.access = new NodeAccess(config, out, disk, data::clusterId, secrets, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), registry);
         this.ports = ports();
@@ -160,8 +166,8 @@ final class Node {
         others.whenUnknown(partitions::spokenTo);
     }
 
-    private List<Feature<?>> features(Features.Maker maker) {
-        var payments = config.payments().settings(() -> address);
+    private List<Feature<?>> features(Features.Maker maker, Sealing sealing) {
+        var payments = config.payments().settings(() -> address, sealing);
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments, drafts::arePayable)).stream()
                 .<Feature<?>>map(
                         one -> one instanceof RestoreAwareFeature<?> aware ? aware.in(() -> data.incarnation()) : one)
@@ -237,6 +243,7 @@ final class Node {
                 .compose(done -> alignShared())
                 .compose(done -> drafts.agree(peers))
                 .onSuccess(done -> service.open())
+                .compose(done -> secrets.start(this::leadsMoney))
                 .compose(done -> partitions.deployOthers())
                 .onSuccess(done -> metrics.start(port))
                 .onSuccess(done -> scrub.start(vertx, registry))

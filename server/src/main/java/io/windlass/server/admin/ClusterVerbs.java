@@ -81,12 +81,17 @@ public final class ClusterVerbs extends Subcommand {
                     List<String> nodes,
             @Mixin HostSetup.HostOptions options,
             @Mixin AliasOptions aliases,
-            @Mixin ExpiryOptions expiry)
+            @Mixin ExpiryOptions expiry,
+            @Option(names = "--seal", description = "encrypt stored secrets, with a key that needs a copy of its own")
+                    boolean seals)
             throws IOException {
         Instant end = expiry.end();
         HostSetup host = new HostSetup(options, terminal());
         List<String> all = host.found(nodes);
         Optional<NewKey> owner = host.addOwner();
+        if (seals) {
+            host.addSealingKey();
+        }
         JoinToken own = host.invite(all.get(0), aliases.hosts, end);
         host.adopt(own);
         for (String node : all.subList(1, all.size())) {

@@ -1,5 +1,6 @@
 package io.windlass.server.admin;
 
+import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.cluster.Invitations;
 import io.windlass.edge.disk.FileView;
 import io.windlass.server.cli.Terminal;
@@ -16,6 +17,7 @@ import io.windlass.server.settings.SettingsReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -132,6 +134,11 @@ final class HostSetup {
         keys.add(owner.line());
         reader.put(Setting.HTTP_KEYS, String.join(",", keys));
         return Optional.of(owner);
+    }
+
+    /** Adds a key that seals secrets, unless the settings have one. */
+    void addSealingKey() {
+        suggest(Setting.SECRETS_KEYS, KeySecret.draw(new SecureRandom()).secret());
     }
 
     /** Makes the token of {@code NAME=HOST[:PORT]}. */
@@ -303,18 +310,32 @@ final class HostSetup {
     String install(JoinToken token) throws IOException {
         token.own().write(tls, NODE, HostFile.SERVICE);
         HostFile.PUBLIC.write(authority(), token.authority());
+        String keys = writeSealingKeys();
         String text = reader.yaml();
         if (Files.exists(file)) {
             text = SettingsEdit.of(file, text);
             HostFile.SERVICE.write(Path.of(file + ".before-cluster"), Files.readString(file));
         }
         HostFile.SERVICE.write(file, text);
-        String done = "wrote " + file + "; clients need https, a key, and " + authority() + "\n";
+        String done = "wrote " + file + "; clients need https, a key, and " + authority() + "\n" + keys;
         if (!hasUnit()) {
             return done + "start node " + token.node() + " with: windlass serve --settings " + file;
         }
         systemd.restart();
         return done + "systemd is starting node " + token.node();
+    }
+
+    /** Moves the keys that seal secrets into a file; returns what was done. Those in it stay, for earlier data. */
+    private String writeSealingKeys() throws IOException {
+        List<String> keys = reader.settings().list(Setting.SECRETS_KEYS);
+        Path keyFile = file.resolveSibling(Setting.SECRETS_KEYS.key());
+        if (keys.isEmpty() || !reader.putFile(Setting.SECRETS_KEYS, keyFile)) {
+            return "";
+        }
+        String earlier = Files.exists(keyFile) ? Files.readString(keyFile) : "";
+        HostFile.SERVICE.write(keyFile, String.join("\n", keys) + "\n" + earlier);
+        return "wrote " + keyFile
+                + ": keep a copy of its own, since no backup has it and no stored secret opens without it\n";
     }
 
     private void suggest(Setting setting, String value) {

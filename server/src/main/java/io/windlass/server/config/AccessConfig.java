@@ -3,12 +3,15 @@ package io.windlass.server.config;
 import io.windlass.edge.access.JwtSettings;
 import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +21,16 @@ import java.util.stream.Stream;
  * @param isLegacy whether every tenant keeps the rights that the first two releases gave it
  * @param egress the way to other programs
  * @param paysUnowned whether a user's token may pay a hotel draft that has no user; empty if the data decides
+ * @param sealing binds the keys of {@code secrets.keys} to the one that the cluster uses
  */
 public record AccessConfig(
-        Optional<JwtSettings> jwt, boolean isLegacy, EgressSettings egress, Optional<Boolean> paysUnowned) {
+        Optional<JwtSettings> jwt,
+        boolean isLegacy,
+        EgressSettings egress,
+        Optional<Boolean> paysUnowned,
+        Function<Supplier<Optional<String>>, Sealing> sealing) {
+    private static final int KEY_CHARS_MIN = 32;
+
     static AccessConfig of(Settings settings, GroupCounts counts, boolean isLocal) throws IOException {
         boolean isLegacy = switch (settings.text(Setting.ACCESS_LEGACY)) {
             case "auto" -> counts.hasNoOwner();
@@ -29,11 +39,16 @@ public record AccessConfig(
             default -> throw new SettingsException("access.legacy is auto or off");
         };
         EgressSettings egress = OutboundConfig.of(settings, isLocal, counts.isBeforeFormat4());
+        List<String> keys = settings.list(Setting.SECRETS_KEYS);
+        if (keys.stream().anyMatch(key -> key.length() < KEY_CHARS_MIN)) {
+            throw new SettingsException("secrets.keys has a key of less than 32 characters: use openssl rand -hex 32");
+        }
         return new AccessConfig(
                 jwt(settings),
                 isLegacy,
                 counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress,
-                settings.onOrOff(Setting.HOTEL_PAY_UNOWNED));
+                settings.onOrOff(Setting.HOTEL_PAY_UNOWNED),
+                inUse -> new Sealing(keys, inUse));
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {

@@ -3,6 +3,7 @@ package io.windlass.server.config;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.PaymentSettings.Fault;
 import io.windlass.features.payment.provider.PaymentSettings.Stripe;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -44,7 +45,7 @@ public record PaymentConfig(
     }
 
     /** Settings of payments, for a node that listens on {@code own}. */
-    public PaymentSettings settings(Supplier<String> own) {
+    public PaymentSettings settings(Supplier<String> own, Sealing sealing) {
         return new PaymentSettings(
                 () -> url.isEmpty() ? own.get() : url,
                 webhooks,
@@ -53,7 +54,8 @@ public record PaymentConfig(
                 nightly,
                 new SecureRandom()::nextLong,
                 hasSandbox,
-                faults.isEmpty() && webhooks.isEmpty());
+                faults.isEmpty() && webhooks.isEmpty(),
+                sealing);
     }
 
     private static Optional<LocalTime> nightly(Settings settings) {

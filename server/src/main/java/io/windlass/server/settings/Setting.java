@@ -90,6 +90,7 @@ public enum Setting {
     JWT_CLAIM("sub"),
     JWT_TENANT("0"),
     ACCESS_LEGACY("auto"),
+    SECRETS_KEYS("", Kind.SECRET),
     HOTEL_PAY_UNOWNED("auto"),
     OUTBOUND_NETWORKS(""),
     OUTBOUND_PROXY(""),

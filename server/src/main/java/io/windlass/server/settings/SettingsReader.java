@@ -148,6 +148,11 @@ public final class SettingsReader {
         }
     }
 
+    /** Names the file that is to hold a value in {@link #yaml}, unless one holds it; returns whether none did. */
+    public boolean putFile(Setting setting, Path file) {
+        return valueFiles.putIfAbsent(setting, file) == null;
+    }
+
     /** The text of a file with the values that are not the defaults. */
     public String yaml() throws IOException {
         Map<String, String> lines = new TreeMap<>();

@@ -48,7 +48,7 @@ public final class Features {
             SortedSets sets, FriendsFeature friends, PaymentSettings payments, BooleanSupplier paysUnowned) {
         PublishingFeature<?> hotel = new HotelFeature(payments, RecordArchive.KEPT, paysUnowned);
         PublishingFeature<?> payment = new PaymentFeature(payments);
-        PublishingFeature<?> alerts = new AlertsFeature();
+        PublishingFeature<?> alerts = new AlertsFeature(payments.sealing());
         PublishingFeature<?> leaderboard = new LeaderboardFeature(sets);
         Map<String, String> announcers = new LinkedHashMap<>();
         for (PublishingFeature<?> feature : List.of(hotel, leaderboard, payment, alerts)) {
@@ -65,7 +65,7 @@ public final class Features {
                 friends,
                 new PlacesFeature(),
                 new QueueFeature(new RecordUnpacker()),
-                new WebhooksFeature(payments.entropy(), ownEvents, announcers.keySet()),
+                new WebhooksFeature(payments.entropy(), payments.sealing(), ownEvents, announcers.keySet()),
                 payment,
                 alerts,
                 new KeysFeature(() -> draw(payments.entropy()), Systems.IN_GRANTS),

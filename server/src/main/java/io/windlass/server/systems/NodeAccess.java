@@ -33,7 +33,12 @@ public final class NodeAccess {
 
     /** Creates the callers without loading anything. */
     public NodeAccess(
-            NodeConfig node, OutboundWiring out, Disk disk, Supplier<String> cluster, MeterRegistry registry) {
+            NodeConfig node,
+            OutboundWiring out,
+            Disk disk,
+            Supplier<String> cluster,
+            TokenSecrets secrets,
+            MeterRegistry registry) {
         this.config = node.access();
         this.provider = config.jwt().map(jwt -> new IdentityProvider(out.vertx(), jwt, ProviderKeys.source(out, jwt)));
         KeysFeature keys = Features.find(out.features(), KeysFeature.class);
@@ -41,7 +46,7 @@ public final class NodeAccess {
         this.callers = new Callers(
                 node.http().keys(),
                 node.http()::quota,
-                new StoredAccess(out.service(), keys, cluster, audit),
+                new StoredAccess(out.service(), keys, cluster, audit, secrets),
                 provider,
                 config.isLegacy());
         var systems = out.features().stream()

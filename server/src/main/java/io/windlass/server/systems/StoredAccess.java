@@ -18,9 +18,16 @@ final class StoredAccess implements KeyLog {
     private final KeysFeature feature;
     private final Supplier<String> cluster;
     private final AuditTrail trail;
+    private final TokenSecrets secrets;
     private volatile boolean isLoaded;
 
-    StoredAccess(NodeService service, KeysFeature feature, Supplier<String> cluster, AuditTrail trail) {
+    StoredAccess(
+            NodeService service,
+            KeysFeature feature,
+            Supplier<String> cluster,
+            AuditTrail trail,
+            TokenSecrets secrets) {
+        this.secrets = secrets;
         this.cluster = cluster;
         this.service = service;
         this.feature = feature;
@@ -67,7 +74,17 @@ final class StoredAccess implements KeyLog {
 
     @Override
     public void setTokenSecret(Consumer<Answer> onAnswer) {
-        service.run(feature, feature.settingTokenSecret(), reply -> onAnswer.accept(reply.answer()));
+        secrets.renew(true).onSuccess(onAnswer::accept);
+    }
+
+    @Override
+    public boolean isCopied(KeyRing ring) {
+        return secrets.isCopied(ring);
+    }
+
+    @Override
+    public Optional<String> open(String stored) {
+        return secrets.sealing.tryOpen(0, KeyRing.FIELD, stored);
     }
 
     @Override

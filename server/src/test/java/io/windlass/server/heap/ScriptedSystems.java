@@ -19,6 +19,7 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Members;
 import io.windlass.kernel.feature.contract.RunningGroup;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.table.Tables;
@@ -69,7 +70,8 @@ final class ScriptedSystems {
                 Optional.empty(),
                 new Random(1)::nextLong,
                 true,
-                false);
+                false,
+                Sealing.NONE);
         List<Feature<?>> all =
                 new ArrayList<>(Features.with(SortedSets.NONE, new FriendsFeature(), payments, () -> true));
         all.replaceAll(one -> one instanceof PaymentFeature ? new PaymentFeature(payments, 0) : one);

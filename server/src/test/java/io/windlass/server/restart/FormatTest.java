@@ -12,6 +12,7 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.RaiseFormat;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class FormatTest {
     private final Machine machine = new Machine(
             disk,
             Limits.State.DEFAULT,
-            List.of(new WebhooksFeature(() -> 1, Set.of(), Set.of()), remarks, FormatFeature.ONLY));
+            List.of(new WebhooksFeature(() -> 1, Sealing.NONE, Set.of(), Set.of()), remarks, FormatFeature.ONLY));
 
     @Test
     void anEventOfANewFormatIsWrittenWhenThatIsRaised() {

@@ -124,7 +124,13 @@ public final class Metrics {
         this.retention = new SharedRetention(log, stores, () -> nodes.isLeading() && holding.hasAll());
         this.run = new StoreRun(vertx, stores, retention::follow);
         this.copies = new ReplicationWorker(vertx, holding, stores, clock);
-        this.forwarding = new SampleForwarding(vertx, goals.forward(), goals.egress(), stores, clock);
+        this.forwarding = new SampleForwarding(
+                vertx,
+                goals.forward(),
+                goals.egress(),
+                stores,
+                clock,
+                log.entries().sealing());
         this.outside = forwarding.outside();
         Context context = vertx.getOrCreateContext();
         Scraper.Surroundings around = new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);

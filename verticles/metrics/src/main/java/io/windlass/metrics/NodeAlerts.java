@@ -117,7 +117,8 @@ public final class NodeAlerts implements Samples {
                 },
                 vertx.getOrCreateContext(),
                 duty,
-                memory.of(alerts.access().system()));
+                memory.of(alerts.access().system()),
+                alerts.sealing());
     }
 
     /** Reads a replica that has not caught up, which the node serves to no client. */

@@ -5,6 +5,7 @@ import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
 import io.windlass.server.simulation.harness.Errands;
@@ -56,7 +57,15 @@ public final class PaymentSimulation {
      */
     public static List<Feature<?>> features(Chance entropy, boolean archives) {
         PaymentSettings settings = new PaymentSettings(
-                () -> "http://node", "", Set.of(), PaymentSettings.Stripe.NONE, Optional.empty(), entropy, true, false);
+                () -> "http://node",
+                "",
+                Set.of(),
+                PaymentSettings.Stripe.NONE,
+                Optional.empty(),
+                entropy,
+                true,
+                false,
+                Sealing.NONE);
         int kept = archives ? 0 : Integer.MAX_VALUE;
         return List.of(
                 new WalletFeature(Map.of(), HotelFeature.PREFIXES),

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Authenticates callers by API key, page token or JWT. Shared by all servers of a node. Any thread.
@@ -186,22 +187,24 @@ public final class Callers {
         return Optional.of(new Caller(user, person, reach, log, lease)).filter(Caller::isInForce);
     }
 
-    /**
-     * Tokens that a key has signed stay valid for one lifetime after the cluster got its secret.
-     */
+    /** Tokens that a key has signed stay valid for one lifetime after the cluster got its first secret. */
     private Optional<PageToken> verify(String text, ApiKey key) {
         KeyRing ring = keys.ring();
-        boolean hasSecret = !ring.secret().isEmpty();
-        long ageSeconds = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis() - ring.secretSinceMillis());
-        Optional<PageToken> token = hasSecret ? PageToken.read(text, signer(ring, key)) : Optional.empty();
-        return token.isEmpty() && isLegacy && (!hasSecret || ageSeconds < TOKEN_SECONDS_MAX)
-                ? PageToken.read(text, key.hash()::sign)
-                : token;
+        long now = System.currentTimeMillis();
+        boolean isFirst = ring.secret().isEmpty()
+                || (ring.previous().isEmpty()
+                        && now - ring.secretSinceMillis() < TimeUnit.SECONDS.toMillis(TOKEN_SECONDS_MAX));
+        return Stream.concat(
+                        ring.accepted(now).flatMap(stored -> log.open(stored).stream()),
+                        isLegacy && isFirst ? Stream.of("") : Stream.empty())
+                .flatMap(secret -> PageToken.read(text, signer(secret, key)).stream())
+                .findFirst()
+                .filter(token -> TimeUnit.SECONDS.toMillis(token.expiresAt()) <= now + KeyRing.LIFE_MILLIS);
     }
 
     /** A signature needs both the secret, which is on the log, and the hash of the key. */
-    private static Function<String, byte[]> signer(KeyRing ring, ApiKey key) {
-        return text -> key.hash().sign(ring.secret() + text);
+    private static Function<String, byte[]> signer(String secret, ApiKey key) {
+        return text -> key.hash().sign(secret + text);
     }
 
     /**
@@ -211,17 +214,21 @@ public final class Callers {
     public void sign(PageToken wish, Consumer<String> onSigned, Consumer<Answer> onRefusal) {
         ApiKey key = keys.find(wish.keyId()).orElseThrow().key;
         PageToken token = wish.user().isEmpty() ? wish : wish.issuedAt(nowMillis(wish.principal(key.principal())));
-        if (!keys.ring().secret().isEmpty()) {
-            onSigned.accept(token.text(signer(keys.ring(), key)));
-            return;
-        }
-        log.setTokenSecret(answer -> {
-            if (!keys.ring().secret().isEmpty()) {
-                onSigned.accept(token.text(signer(keys.ring(), key)));
-            } else {
-                onRefusal.accept(answer instanceof Answer.Accepted ? SharedTable.STALE : answer);
-            }
-        });
+        Consumer<String> signing = secret -> onSigned.accept(token.text(signer(secret, key)));
+        signingSecret()
+                .ifPresentOrElse(
+                        signing,
+                        () -> log.setTokenSecret(answer -> signingSecret()
+                                .ifPresentOrElse(
+                                        signing,
+                                        () -> onRefusal.accept(
+                                                answer instanceof Answer.Accepted ? SharedTable.STALE : answer))));
+    }
+
+    private Optional<String> signingSecret() {
+        KeyRing ring = keys.ring();
+        return log.open(ring.signing(System.currentTimeMillis()))
+                .filter(secret -> !secret.isEmpty() && !log.isCopied(ring));
     }
 
     /** Whether {@code operator}, who has the scope {@code operate}, may run the cluster. */

@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.UserTable;
+import io.windlass.kernel.ports.Sealing;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
 public interface KeyLog extends AuditTrail {
     /** A log that stores nothing. Its secret is public, so the hash of a key alone protects a token. */
     KeyLog NONE = new KeyLog() {
-        private final KeyRing ring = new KeyRing(1, List.of(), "public", 0);
+        private final KeyRing ring = new KeyRing(1, List.of(), "public", 0, "", 0);
 
         @Override
         public Optional<KeyRing> ring() {
@@ -33,8 +34,23 @@ public interface KeyLog extends AuditTrail {
     /** The committed keys; empty until this node has caught up, since older ones may have ended. */
     Optional<KeyRing> ring();
 
-    /** Gives the cluster a secret for tokens unless it has one; answers on the calling loop. */
+    /** Gives the cluster a secret for tokens unless it can use the one that it has; answers on the calling loop. */
     void setTokenSecret(Consumer<Answer> onAnswer);
+
+    /** Whether a restore has copied the secret of {@code ring}, so that its source accepts what it signs. */
+    default boolean isCopied(KeyRing ring) {
+        return false;
+    }
+
+    /** Opens a secret of the ring; empty if this node lacks its key. */
+    default Optional<String> open(String stored) {
+        return Optional.of(stored);
+    }
+
+    /** The id of the key that seals secrets, or an empty text for none; empty like {@link #ring}. */
+    default Optional<String> sealingKey() {
+        return ring().map(known -> Sealing.keyOf(known.secret()));
+    }
 
     /** Whether the node has long been cut off, so that it may have missed new keys, revocations and sign-outs. */
     default boolean isStale() {

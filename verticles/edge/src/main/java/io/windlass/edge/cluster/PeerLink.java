@@ -12,7 +12,8 @@ public enum PeerLink {
     PARTITION_LOCATIONS(-6),
     PLACEMENT(-4),
     PLACEMENT_LOG(-5),
-    SPLITS(-10);
+    SPLITS(-10),
+    SEALING(-13);
 
     private final int number;
 

@@ -15,6 +15,7 @@ import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.Command;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -38,7 +39,8 @@ final class House {
             Optional.empty(),
             TOKENS::incrementAndGet,
             true,
-            false);
+            false,
+            Sealing.NONE);
     private static final HotelFeature HOTEL = new HotelFeature(PAYMENTS, 0);
     private static final WalletFeature WALLET = new WalletFeature(Map.of(), HotelFeature.PREFIXES);
     private static final Pattern MADE = Pattern.compile("\"reservation_id\":\"([^\"]+)\"");

@@ -19,6 +19,7 @@ import io.windlass.kernel.feature.contract.Conformance;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.Command;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,8 @@ final class StayClient {
             Optional.empty(),
             () -> TOKENS.get().incrementAndGet(),
             true,
-            false);
+            false,
+            Sealing.NONE);
     private static final Map<String, Served> ENDPOINTS = endpoints();
 
     final StayPartition node;

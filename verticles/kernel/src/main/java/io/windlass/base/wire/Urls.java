@@ -1,5 +1,7 @@
 package io.windlass.base.wire;
 
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Keeps the passwords of URLs out of answers and logs. */
@@ -13,13 +15,19 @@ public final class Urls {
     /** The regular expression for an HTTP URL with {@code user:password@}. */
     public static final String WITH_LOGIN = "^https?://[A-Za-z0-9._~!$&'()*+,;=%:-]*@" + HOST_AND_PATH;
 
-    private static final Pattern PASSWORD = Pattern.compile("(://[^/?#\\s:\"]*:)[^/?#\\s\"]*@");
+    private static final Pattern PASSWORD = Pattern.compile("(://[^/?#\\s:\"]*:)([^/?#\\s\"]*)@");
 
     private Urls() {}
 
     /** Returns {@code text} with the password of each URL in it replaced by {@link #MASK}. */
     public static String masked(String text) {
         return PASSWORD.matcher(text).replaceAll("$1" + MASK + "@");
+    }
+
+    /** Returns {@code text} with the password of each URL in it changed. */
+    public static String withPasswords(String text, UnaryOperator<String> change) {
+        return PASSWORD.matcher(text)
+                .replaceAll(url -> Matcher.quoteReplacement(url.group(1) + change.apply(url.group(2)) + "@"));
     }
 
     /** Whether {@code text} has a URL from an answer, whose password would be lost if stored. */

@@ -3,9 +3,10 @@ package io.windlass.metrics.alerting;
 import io.vertx.core.Context;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.ports.memory.SystemMemory;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.metrics.alertstore.Alerts;
@@ -41,6 +42,7 @@ public final class Entries {
     private static final int COMMANDS_MAX = 500;
 
     private final Duty duty;
+    private final Sealing sealing;
     private final SystemMemory memory;
     private final Map<Integer, WorkingCopy> copies = new ConcurrentHashMap<>();
     private final AlertLog log;
@@ -93,15 +95,25 @@ public final class Entries {
      * @param context the event loop from which {@code node} is called
      * @param memory counts the copies of the entries
      */
-    public Entries(BiConsumer<Plan<Alerts>, Consumer<Reply>> node, Context context, Duty duty, SystemMemory memory) {
+    public Entries(
+            BiConsumer<Plan<Alerts>, Consumer<Reply>> node,
+            Context context,
+            Duty duty,
+            SystemMemory memory,
+            Sealing sealing) {
+        this.sealing = sealing;
         this.memory = memory;
         this.duty = duty;
         this.log = new AlertLog(node, context);
-        this.snapshots = new SnapshotReader(log);
+        this.snapshots = new SnapshotReader(log, sealing);
     }
 
     public Duty duty() {
         return duty;
+    }
+
+    public Sealing sealing() {
+        return sealing;
     }
 
     /** The tenants that have entries. Only a node with a replica can ask. */
@@ -287,10 +299,14 @@ public final class Entries {
         }
     }
 
-    private static Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes) {
-        Optional<Malformed> invalid =
-                changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
-        var command = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
-        return invalid.isPresent() ? partitions -> Plan.done(invalid.get()) : AlertLog.execution(tenant, command);
+    private Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes) {
+        Read<AlertsCommand.ChangeEntries> command = changes.stream()
+                .flatMap(change -> change.refusal().stream())
+                .findFirst()
+                .<Read<AlertsCommand.ChangeEntries>>map(Read.Bad::new)
+                .orElseGet(() -> new AlertsCommand.ChangeEntries(tenant, version, changes).sealed(sealing));
+        return command instanceof Read.Bad<?> bad
+                ? partitions -> Plan.done(bad.why())
+                : AlertLog.execution(tenant, command.orElseThrow());
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -34,8 +35,17 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
             @Property(value = "Its text; an empty one removes the entry.", example = "{}", max = Entry.TEXT_CHARS_MAX)
             String text) {
         private static final int NAME_CHARS_MAX = 200;
+
+        /** A sealed text is ASCII, of which a row takes this much. */
+        private static final int SEALED_CHARS_MAX = 0xFFFF;
+
         private static final FieldType<String> NAME = FieldTypes.words(NAME_CHARS_MAX);
         private static final FieldType<String> TEXT = FieldTypes.words(Entry.TEXT_CHARS_MAX);
+
+        /** The field for which the text is sealed. */
+        public String field() {
+            return kind.code() + " " + name;
+        }
 
         /** Why a row cannot hold this change. A command that is no request has to ask this. */
         public Optional<Malformed> refusal() {
@@ -86,6 +96,18 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
             @Property("The changes, which apply atomically.")
             List<Change> changes)
             implements AlertsCommand {
+        /** This command as it is logged, with the texts that may hold secrets sealed. */
+        public Read<ChangeEntries> sealed(Sealing sealing) {
+            List<Change> sealed = changes.stream()
+                    .map(one -> one.kind().isSealed()
+                            ? new Change(one.kind(), one.name(), sealing.seal(tenant, one.field(), one.text()))
+                            : one)
+                    .toList();
+            return sealed.stream().anyMatch(one -> one.text().length() > Change.SEALED_CHARS_MAX)
+                    ? Read.bad(FieldType.INVALID_FIELD, "changes", "the text is too long to be sealed: shorten it")
+                    : Read.good(new ChangeEntries(tenant, version, sealed));
+        }
+
         /** This command as a client may send it. */
         Read<Command<Alerts>> ofClient() {
             return changes.stream().anyMatch(change -> change.kind().isInternal())

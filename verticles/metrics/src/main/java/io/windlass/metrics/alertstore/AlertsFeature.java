@@ -5,6 +5,7 @@ import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordGlossary;
@@ -17,6 +18,17 @@ import java.util.List;
 
 /** Stores the alert state. */
 public final class AlertsFeature implements PublishingFeature<Alerts>, DocumentedFeature<Alerts> {
+    private final Sealing sealing;
+
+    /** Creates the feature; {@code sealing} seals receivers, scrape jobs and configuration files. */
+    public AlertsFeature(Sealing sealing) {
+        this.sealing = sealing;
+    }
+
+    public Sealing sealing() {
+        return sealing;
+    }
+
     @Override
     public String name() {
         return "alerts";
@@ -68,7 +80,8 @@ public final class AlertsFeature implements PublishingFeature<Alerts>, Documente
                         .submits(
                                 AlertsCommand.ChangeEntries.class,
                                 AlertsEvent.Changed.class,
-                                (change, request) -> change.ofClient()),
+                                (change, request) ->
+                                        change.sealed(sealing).then(AlertsCommand.ChangeEntries::ofClient)),
                 RecordEndpoint.get(
                                 1_102,
                                 "/v1/alert-entries/{place}",

@@ -2,6 +2,7 @@ package io.windlass.metrics.alertstore;
 
 import io.windlass.base.wire.Urls;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
@@ -52,7 +53,7 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
             case MESSAGE -> true;
             default -> entry.id().kind().isInternal();
         };
-        return hasSecrets ? "<secret>" : Urls.masked(entry.text());
+        return hasSecrets || !Sealing.keyOf(entry.text()).isEmpty() ? "<secret>" : Urls.masked(entry.text());
     }
 
     private static Shown shown(EntryIndex.Listed listed, Function<Entry, String> texts) {

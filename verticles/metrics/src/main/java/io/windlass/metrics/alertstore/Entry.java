@@ -53,6 +53,11 @@ public record Entry(
             return this == ALERT || this == GROUP || this == MESSAGE;
         }
 
+        /** Whether entries of this kind may hold secrets, and are therefore sealed as a whole. */
+        public boolean isSealed() {
+            return this == RECEIVER || this == SCRAPE || this == SCRAPE_CONFIG || this == CONFIG;
+        }
+
         /** Whether clients never read or write entries of this kind. */
         public boolean isInternal() {
             return code > SCRAPE.code;

@@ -190,7 +190,9 @@ public final class ScrapeApi {
         Optional<PrometheusConfig> config = Optional.ofNullable(texts.get(ScrapeNotes.FILE))
                 .map(text -> PrometheusConfig.read(StrictReader.read(text), Matchers.limit()));
         config.ifPresent(read -> {
-            read.file().hideIgnored();
+            if (!Secrets.isLocked(texts.get(ScrapeNotes.FILE))) {
+                read.file().hideIgnored();
+            }
             for (JsonNode headers : read.file().node().path("remote_write").findValues("headers")) {
                 headers.properties().forEach(header -> header.setValue(TextNode.valueOf(Secrets.MASK)));
             }
@@ -216,7 +218,9 @@ public final class ScrapeApi {
     }
 
     private static ObjectNode single(String name, String text) {
-        return single(ScrapeJob.read(name, StrictReader.read(text), Matchers.limit()));
+        return Secrets.isLocked(text)
+                ? ((ObjectNode) StrictReader.read(text)).put("name", name)
+                : single(ScrapeJob.read(name, StrictReader.read(text), Matchers.limit()));
     }
 
     private static ObjectNode single(ScrapeJob job) {

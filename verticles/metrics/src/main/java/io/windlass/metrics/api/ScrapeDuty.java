@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.metrics.alerting.ScrapeNotes;
+import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.forward.OutsideStore;
 import io.windlass.metrics.forward.SampleForwarding;
 import io.windlass.metrics.remote.ClusterPeers;
@@ -152,13 +153,14 @@ public final class ScrapeDuty {
     /** Applies the newest jobs and file of a tenant. */
     void read(int tenant) {
         synchronized (reading) {
-            // An outdated file of a replica must not cost a queue.
+            // An outdated file of a replica must not cost a queue, nor must a forgotten key.
             boolean isNewest = !log.entries().duty().isAlone();
             Map<String, String> texts = notes.all(tenant);
             boolean isChanged = !texts.equals(jobs.put(tenant, texts));
             try {
-                if (isNewest) {
-                    forwarding.follow(tenant, texts.getOrDefault(ScrapeNotes.FILE, "{}"));
+                String file = texts.getOrDefault(ScrapeNotes.FILE, "{}");
+                if (isNewest && !Secrets.isLocked(file)) {
+                    forwarding.follow(tenant, file);
                 }
             } catch (IOException | RuntimeException failure) {
                 if (isChanged) {

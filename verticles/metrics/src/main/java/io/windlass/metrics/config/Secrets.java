@@ -13,6 +13,7 @@ public final class Secrets {
     /** The text that stands for a secret, as in Prometheus. */
     public static final String MASK = "<secret>";
 
+    private static final String LOCKED = "{\"locked\":\"";
     private static final Set<String> SECRET =
             Set.of("password", "credentials", "bearer_token", "client_secret", "key", "secrets");
 
@@ -20,6 +21,15 @@ public final class Secrets {
     private static final Set<String> LABELS = Set.of("labels", "external_labels");
 
     private Secrets() {}
+
+    /** The JSON that stands for a sealed text which this node cannot open. */
+    public static String locked(String reason) {
+        return LOCKED + reason + "\"}";
+    }
+
+    public static boolean isLocked(String text) {
+        return text.startsWith(LOCKED);
+    }
 
     /** A copy of {@code tree} without the secrets of HTTP clients and the passwords of URLs. */
     public static JsonNode masked(JsonNode tree) {

@@ -8,6 +8,7 @@ import io.windlass.edge.node.outbound.Egress;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.HttpExchanges;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
@@ -34,6 +35,7 @@ public final class SampleForwarding {
 
     final ForwardSettings settings;
     final SampleRoom room;
+    final Sealing sealing;
     final MemoryPool memoryOfSettings;
     final ForwardSender.Shared shared;
 
@@ -47,7 +49,13 @@ public final class SampleForwarding {
 
     /** Queues the samples that {@code stores} get from now on. */
     public SampleForwarding(
-            Vertx vertx, ForwardSettings settings, EgressSettings egress, SampleStores stores, LongSupplier clock) {
+            Vertx vertx,
+            ForwardSettings settings,
+            EgressSettings egress,
+            SampleStores stores,
+            LongSupplier clock,
+            Sealing sealing) {
+        this.sealing = sealing;
         this.vertx = vertx;
         this.settings = settings;
         this.room = stores.room();

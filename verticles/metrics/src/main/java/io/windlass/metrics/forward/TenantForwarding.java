@@ -46,7 +46,7 @@ final class TenantForwarding {
         }
         if (Files.exists(directory.resolve(COPY))) {
             try {
-                open(Files.readString(directory.resolve(COPY)));
+                open(node.sealing.open(tenant, COPY, Files.readString(directory.resolve(COPY))));
             } catch (IOException | RuntimeException damaged) {
                 LOG.warn("{} is unreadable, and will be copied from the log again", directory.resolve(COPY));
             }
@@ -73,7 +73,8 @@ final class TenantForwarding {
         if (wanted.isEmpty()) {
             Files.deleteIfExists(directory.resolve(COPY));
         } else {
-            Path draft = Files.writeString(Files.createDirectories(directory).resolve(COPY + ".draft"), file);
+            Path draft = Files.writeString(
+                    Files.createDirectories(directory).resolve(COPY + ".draft"), node.sealing.seal(tenant, COPY, file));
             Files.move(draft, directory.resolve(COPY), StandardCopyOption.ATOMIC_MOVE);
         }
         followed = file;

@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsFeature;
@@ -45,7 +46,7 @@ public final class FakeNode implements Outside {
 
     private final Duty duty = new Duty(() -> !isLeaderless && !isFollower, () -> isLeaderless, () -> millis);
 
-    private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
+    private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature(Sealing.NONE));
 
     /** A request to a receiver. */
     record Request(OutboundCall sent, Consumer<CallResult> onResult) {
@@ -72,7 +73,7 @@ public final class FakeNode implements Outside {
 
     /** The entries, under the rules of the real feature. */
     public Entries entries(Vertx vertx) {
-        return new Entries(this::run, vertx.getOrCreateContext(), duty, memory.of("alerts"));
+        return new Entries(this::run, vertx.getOrCreateContext(), duty, memory.of("alerts"), Sealing.NONE);
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {

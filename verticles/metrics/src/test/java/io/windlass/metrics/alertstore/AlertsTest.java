@@ -8,6 +8,7 @@ import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.ports.memory.Growth;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AlertsTest {
-    private final AlertsFeature feature = new AlertsFeature();
+    private final AlertsFeature feature = new AlertsFeature(Sealing.NONE);
     private final CalledFeature<Alerts> called = new CalledFeature<>(feature);
 
     private String change(Object version, List<Map<String, String>> changes) {

@@ -11,6 +11,7 @@ import io.windlass.edge.http.openapi.DescribedPath;
 import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.metrics.forward.ForwardSettings;
 import io.windlass.metrics.forward.SampleForwarding;
 import io.windlass.metrics.ingest.MetricMetadata;
@@ -67,7 +68,8 @@ class OutsideQueryTest {
                 new ForwardSettings(url, "", url, "victoriametrics", 1 << 20),
                 EgressSettings.of(new AddressPolicy(List.of(), false)),
                 stores,
-                () -> NOW);
+                () -> NOW,
+                Sealing.NONE);
         api = new QueryApi(
                 stores,
                 new MetricMetadata(SampleRoom.unlimited().memory()),

@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
@@ -47,7 +48,7 @@ class SharedRetentionTest {
     Path directory;
 
     private final Vertx vertx = Vertx.vertx();
-    private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
+    private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature(Sealing.NONE));
     private final List<SampleStores> opened = new ArrayList<>();
     private long now = 20_000 * DAY;
     private volatile boolean isLeaderless;
@@ -64,7 +65,8 @@ class SharedRetentionTest {
                     SharedRetentionTest.this::run,
                     vertx.getOrCreateContext(),
                     new Duty(() -> true, () -> false, () -> 0),
-                    PartMemory.alone("alerts", 1 << 20).of("alerts"));
+                    PartMemory.alone("alerts", 1 << 20).of("alerts"),
+                    Sealing.NONE);
             shared = new SharedRetention(new SharedRetention.Log(entries, () -> true, () -> {}), stores, () -> true);
             ClusterPeers alone =
                     new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);

@@ -11,6 +11,7 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.scrub.FileKind;
 import io.windlass.metrics.SampleCopy;
 import io.windlass.metrics.promql.Engine;
@@ -88,7 +89,8 @@ class SampleForwardingTest {
                 new ForwardSettings(to, "secret", queryUrl, "", QUEUE_BYTES),
                 EgressSettings.of(new AddressPolicy(List.of(), false)),
                 here,
-                () -> NOW);
+                () -> NOW,
+                Sealing.NONE);
     }
 
     private void flush() {

@@ -14,6 +14,7 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.OptionalParts;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -92,7 +93,8 @@ public final class Shop {
                         nightly,
                         new AtomicLong()::incrementAndGet,
                         true,
-                        false),
+                        false,
+                        Sealing.NONE),
                 kept);
     }
 

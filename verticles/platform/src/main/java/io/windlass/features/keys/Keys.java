@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.rule.Deadlines;
@@ -42,7 +43,13 @@ final class Keys {
      *
      * @param changes counts the changes of keys and of the secret
      */
-    record Head(int zero, long changes, String secret, long secretSinceNanos) {
+    record Head(
+            int zero,
+            long changes,
+            String secret,
+            long secretSinceNanos,
+            @Since(6) String previous,
+            @Since(6) int incarnation) {
         static final RecordTable<Integer, Head> ROWS = RecordTable.of("key-ring", Integer.class, Head.class);
     }
 
@@ -81,7 +88,7 @@ final class Keys {
     }
 
     Head head() {
-        return heads.find(0).orElseGet(() -> new Head(0, 0, "", 0));
+        return heads.find(0).orElseGet(() -> new Head(0, 0, "", 0, "", 0));
     }
 
     Tally tally(long tenant) {
@@ -98,8 +105,8 @@ final class Keys {
         keys.remove(keyId);
     }
 
-    void setSecret(String secret, long nowNanos) {
-        heads.put(new Head(0, head().changes() + 1, secret, nowNanos));
+    void setSecret(String secret, long sinceNanos, String previous, int incarnation) {
+        heads.put(new Head(0, head().changes() + 1, secret, sinceNanos, previous, incarnation));
     }
 
     void recorded(long tenant, long sequence) {
@@ -131,12 +138,14 @@ final class Keys {
                 head.changes(),
                 all().stream().map(key -> key.published(systems)).toList(),
                 head.secret(),
-                head.secretSinceNanos() / NANOS_PER_MILLI);
+                head.secretSinceNanos() / NANOS_PER_MILLI,
+                head.previous(),
+                head.incarnation());
     }
 
     private void changed(StoredKey key, int more) {
         Head head = head();
-        heads.put(new Head(0, head.changes() + 1, head.secret(), head.secretSinceNanos()));
+        setSecret(head.secret(), head.secretSinceNanos(), head.previous(), head.incarnation());
         Tally tally = tally(Integer.toUnsignedLong(key.tenant()));
         tallies.put(new Tally(tally.tenant(), tally.keys() + more, tally.lastAction()));
     }

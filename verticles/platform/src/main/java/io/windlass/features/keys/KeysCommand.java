@@ -109,4 +109,16 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
                     state.tally(Integer.toUnsignedLong(tenant)).lastAction()));
         }
     }
+
+    /** Stores the members of a {@code KeyRing}, unless another node has changed {@code replaced} first. Sent by the node. */
+    @Message(value = 0x0B06, format = 6)
+    record ReplaceTokenSecret(String replaced, String secret, long sinceMillis, String previous, int incarnation)
+            implements KeysCommand {
+        @Override
+        public Outcome<Keys> decide(Keys state, Moment moment) {
+            return state.head().secret().equals(replaced)
+                    ? Outcome.logged(new KeysEvent.TokenSecretReplaced(this))
+                    : Outcome.answered(KeysEvent.NOTHING);
+        }
+    }
 }

@@ -71,7 +71,7 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
     record TokenSecretSet(KeysCommand.SetTokenSecret cause) implements KeysEvent {
         @Override
         public void evolve(Keys state, Moment moment) {
-            state.setSecret(cause.secret(), moment.timeNanos());
+            state.setSecret(cause.secret(), moment.timeNanos(), "", 0);
         }
     }
 
@@ -87,6 +87,16 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
         public void evolve(Keys state, Moment moment) {
             state.recorded(Keys.EVERY_TENANT, moment.sequence());
             state.recorded(Integer.toUnsignedLong(cause.tenant()), moment.sequence());
+        }
+    }
+
+    /** The secret that signs tokens was rotated, or sealed with another key. */
+    @Message(value = 0x0B86, format = 6)
+    record TokenSecretReplaced(KeysCommand.ReplaceTokenSecret cause) implements KeysEvent {
+        @Override
+        public void evolve(Keys state, Moment moment) {
+            state.setSecret(
+                    cause.secret(), cause.sinceMillis() * Keys.NANOS_PER_MILLI, cause.previous(), cause.incarnation());
         }
     }
 }

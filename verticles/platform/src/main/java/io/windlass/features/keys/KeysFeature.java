@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.GrantSystems;
+import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.DocumentedFeature;
@@ -13,6 +14,7 @@ import io.windlass.kernel.feature.RevokingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -22,7 +24,9 @@ import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** API keys on the log, and the audit trail. */
 public final class KeysFeature
@@ -31,6 +35,11 @@ public final class KeysFeature
                 SharingFeature<Keys>,
                 DocumentedFeature<Keys>,
                 RevokingFeature<Keys> {
+    private static final long SECRET_MILLIS = 86_400_000;
+
+    /** The time in which every node learns a secret before one signs with it, and by which their clocks may differ. */
+    private static final long NOTICE_MILLIS = 60_000;
+
     private final Supplier<Drawn> keys;
     private final GrantSystems systems;
 
@@ -117,6 +126,47 @@ public final class KeysFeature
     /** The plan that gives the cluster a secret for tokens, unless it has one. */
     public Plan<Keys> settingTokenSecret() {
         return KeysPlans.change(new KeysCommand.SetTokenSecret(keys.get().hash()));
+    }
+
+    /**
+     * The plan that rotates the secret for tokens, or moves it to another sealing key; empty if neither is due. A secret
+     * is rotated each day, after a restore, and if it cannot be opened.
+     *
+     * @param keyId the key that is to seal it, and with it all later secrets; empty for none
+     * @param incarnation that of this cluster
+     */
+    public Optional<Plan<Keys>> renewingTokenSecret(
+            KeyRing ring, Sealing sealing, String keyId, int incarnation, long nowMillis) {
+        UnaryOperator<String> resealed = stored -> sealing.seal(
+                keyId,
+                0,
+                KeyRing.FIELD,
+                sealing.tryOpen(0, KeyRing.FIELD, stored).orElse(""));
+        String secret = resealed.apply(ring.secret());
+        boolean isUsable = !secret.isEmpty() && ring.incarnation() == incarnation;
+        boolean hasKey = secret.equals(ring.secret());
+        // A rotation ends the tokens of the previous secret, so they must have expired.
+        boolean isYoung =
+                Math.abs(nowMillis - ring.secretSinceMillis()) < (hasKey ? SECRET_MILLIS : KeyRing.LIFE_MILLIS);
+        if (isUsable && isYoung) {
+            return Optional.of(new KeysCommand.ReplaceTokenSecret(
+                            ring.secret(),
+                            secret,
+                            ring.secretSinceMillis(),
+                            resealed.apply(ring.previous()),
+                            incarnation))
+                    .filter(any -> !hasKey)
+                    .map(KeysPlans::change);
+        }
+        String fresh = sealing.seal(keyId, 0, KeyRing.FIELD, keys.get().hash());
+        String previous = resealed.apply(ring.signing(nowMillis));
+        return Optional.of(KeysPlans.change(new KeysCommand.ReplaceTokenSecret(
+                ring.secret(),
+                fresh,
+                isUsable ? nowMillis + NOTICE_MILLIS : nowMillis - NOTICE_MILLIS,
+                // An empty one would stand for the first secret.
+                previous.isEmpty() && !ring.secret().isEmpty() ? fresh : previous,
+                incarnation)));
     }
 
     /** The plan that adds an action to the audit trail. */

@@ -11,7 +11,7 @@ final class DeliveryAttempts {
         int attempt = delivery.retry().attempts();
         return new Effect<>(
                 delivery.webhook() + "/" + delivery.id().deliveryId() + "/" + attempt,
-                () -> webhook.request(delivery, committed.standing(webhook.id()), nowNanos),
+                () -> webhook.request(delivery, committed.standing(webhook.id()), committed.sealing, nowNanos),
                 result -> note(
                         new WebhooksCommand.NoteAttempt(delivery.id(), attempt, result.isSuccess(), words(result)),
                         result));

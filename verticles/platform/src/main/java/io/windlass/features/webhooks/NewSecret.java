@@ -2,9 +2,9 @@ package io.windlass.features.webhooks;
 
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.webhook.StandardWebhooks;
 
 /** A request to rotate the secret of a webhook. */
 record NewSecret(
@@ -16,7 +16,8 @@ record NewSecret(
                 max = 604_800,
                 defaultValue = "86400")
         int overlapSeconds) {
-    Read<Command<Webhooks>> command(Entropy entropy) {
-        return Read.good(new WebhooksCommand.RotateSecret(webhook, StandardWebhooks.secret(entropy), overlapSeconds));
+    Read<Command<Webhooks>> command(Entropy entropy, Sealing sealing) {
+        return Read.good(
+                new WebhooksCommand.RotateSecret(webhook, webhook.newSecret(entropy, sealing), overlapSeconds));
     }
 }

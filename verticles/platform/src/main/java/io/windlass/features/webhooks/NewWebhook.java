@@ -9,9 +9,9 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,11 +20,12 @@ record NewWebhook(
         Webhook.Id webhook,
         Webhook.Wish wish,
         @Webhook.Concurrency Optional<Integer> maxConcurrency) {
-    Read<Command<Webhooks>> command(Entropy entropy, RecordRequest<NewWebhook> form, Request request) {
+    Read<Command<Webhooks>> command(Entropy entropy, Sealing sealing, RecordRequest<NewWebhook> form, Request request) {
         if (Urls.hasMask(wish.url())) {
             return Read.bad(FieldType.INVALID_FIELD, "url", Urls.maskRefusal("url"));
         }
-        var put = new WebhooksCommand.PutWebhook(webhook, wish, StandardWebhooks.secret(entropy));
+        var sealed = new Webhook.Wish(sealing.sealPassword(webhook.tenant(), Webhook.URL, wish.url()), wish.events());
+        var put = new WebhooksCommand.PutWebhook(webhook, sealed, webhook.newSecret(entropy, sealing));
         boolean setsLimit = maxConcurrency.isPresent() || form.names(request, "max_concurrency");
         return Read.good(
                 setsLimit

@@ -4,6 +4,8 @@ import io.windlass.base.wire.Timestamps;
 import io.windlass.base.wire.Urls;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
@@ -28,6 +30,11 @@ record Webhook(Id id, Wish wish, long number, String secret) {
 
     static final int CONCURRENCY_DEFAULT = 200;
 
+    /** The fields that are sealed. */
+    static final String URL = "webhook url";
+
+    private static final String SECRET = "webhook secret";
+
     /** The setting {@code max_concurrency}. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
@@ -45,7 +52,17 @@ record Webhook(Id id, Wish wish, long number, String secret) {
             @Tenant int tenant,
 
             @Property(value = "The webhook.", example = "w1", code = "invalid-id")
-            String webhookId) {}
+            String webhookId) {
+        /** Draws a signing secret, in the form in which it is stored. */
+        String newSecret(Entropy entropy, Sealing sealing) {
+            return sealing.seal(tenant, SECRET, StandardWebhooks.secret(entropy));
+        }
+
+        /** A new secret for its one answer. That must not fail, since the event is logged. */
+        String shown(String stored, Sealing sealing) {
+            return sealing.tryOpen(tenant, SECRET, stored).orElse(stored);
+        }
+    }
 
     /** The subscription: a URL and event patterns. */
     record Wish(
@@ -104,7 +121,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                 id,
                 wish.masked(),
                 maxConcurrency,
-                hasSecret ? Optional.of(secret) : Optional.empty(),
+                hasSecret ? Optional.of(id.shown(secret, state.sealing)) : Optional.empty(),
                 state.own.warnings(wish));
     }
 
@@ -129,7 +146,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
     }
 
     /** The signed request that makes an attempt at this time. */
-    HttpCall request(Delivery delivery, Standing standing, long nowNanos) {
+    HttpCall request(Delivery delivery, Standing standing, Sealing sealing, long nowNanos) {
         Delivery.News news = delivery.news();
         String body = "{\"type\":"
                 + JsonText.quoted(news.event())
@@ -140,8 +157,10 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                 + "}";
         return StandardWebhooks.post(
                 id.tenant(),
-                wish.url(),
-                standing.secrets(secret, nowNanos),
+                sealing.openPassword(id.tenant(), URL, wish.url()),
+                standing.secrets(secret, nowNanos).stream()
+                        .map(stored -> sealing.open(id.tenant(), SECRET, stored))
+                        .toList(),
                 delivery.messageId(),
                 nowNanos / 1_000_000_000,
                 body);

@@ -1,6 +1,7 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -42,6 +43,7 @@ public final class Webhooks {
     final Records<Webhook.Id, Cursor> cursors;
     final Records<Webhook.Id, Tally> tallies;
     final OwnEvents own;
+    final Sealing sealing;
     final DecidedIds ids;
     final DeliveryIndex index;
     private final SortedRecords<Webhook> byNumber;
@@ -56,7 +58,8 @@ public final class Webhooks {
         static final RecordTable<Webhook.Id, Line> ROWS = RecordTable.of("webhook-lines", Webhook.Id.class, Line.class);
     }
 
-    Webhooks(TableSource source, OwnEvents own) {
+    Webhooks(TableSource source, OwnEvents own, Sealing sealing) {
+        this.sealing = sealing;
         this.own = own;
         this.cursors = Cursor.ROWS.in(source);
         this.tallies = Tally.ROWS.in(source);

@@ -15,6 +15,7 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
@@ -32,7 +33,7 @@ final class WebhooksEndpoints {
 
     private WebhooksEndpoints() {}
 
-    static List<Endpoint<Webhooks>> all(Entropy entropy, OwnEvents own) {
+    static List<Endpoint<Webhooks>> all(Entropy entropy, Sealing sealing, OwnEvents own) {
         return List.of(
                 placing(CONDITIONS.guard(put(
                                 1_001,
@@ -42,7 +43,7 @@ final class WebhooksEndpoints {
                         .submits(
                                 NewWebhook.class,
                                 Webhook.Shown.class,
-                                (wish, request) -> wish.command(entropy, FORM, request),
+                                (wish, request) -> wish.command(entropy, sealing, FORM, request),
                                 Success.DONE,
                                 Success.CREATED))),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")
@@ -75,7 +76,9 @@ final class WebhooksEndpoints {
                                 (rewind, request) -> rewind.plan()),
                 post(1_008, WEBHOOK + "/secret", OPERATE, "Rotates the signing secret of a webhook")
                         .submits(
-                                NewSecret.class, WebhooksEvent.Rotation.class, (wish, request) -> wish.command(entropy))
+                                NewSecret.class,
+                                WebhooksEvent.Rotation.class,
+                                (wish, request) -> wish.command(entropy, sealing))
                         .unrepeatable());
     }
 

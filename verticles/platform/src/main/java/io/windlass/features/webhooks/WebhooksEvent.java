@@ -177,7 +177,8 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
 
         @Override
         public Answer answer(Webhooks state, Moment moment) {
-            return Answer.done(new Rotation(cause.webhook(), cause.secret(), until(moment)));
+            return Answer.done(
+                    new Rotation(cause.webhook(), cause.webhook().shown(cause.secret(), state.sealing), until(moment)));
         }
 
         private long until(Moment moment) {

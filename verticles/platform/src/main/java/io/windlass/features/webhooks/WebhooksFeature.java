@@ -14,6 +14,7 @@ import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -35,6 +36,7 @@ public final class WebhooksFeature
                 SplittableFeature<Webhooks>,
                 DocumentedFeature<Webhooks> {
     private final Entropy entropy;
+    private final Sealing sealing;
     private final OwnEvents own;
 
     /**
@@ -44,9 +46,10 @@ public final class WebhooksFeature
      * @param reserved the names of the node's own events
      * @param announced those of them that systems announce; the others are derived from the log
      */
-    public WebhooksFeature(Entropy entropy, Set<String> reserved, Set<String> announced) {
+    public WebhooksFeature(Entropy entropy, Sealing sealing, Set<String> reserved, Set<String> announced) {
         this.own = new OwnEvents(Set.copyOf(reserved), Set.copyOf(announced));
         this.entropy = entropy;
+        this.sealing = sealing;
     }
 
     @Override
@@ -71,7 +74,7 @@ public final class WebhooksFeature
 
     @Override
     public Webhooks state(TableSource source) {
-        return new Webhooks(source, own);
+        return new Webhooks(source, own, sealing);
     }
 
     @Override
@@ -86,7 +89,7 @@ public final class WebhooksFeature
 
     @Override
     public List<Endpoint<Webhooks>> endpoints() {
-        return WebhooksEndpoints.all(entropy, own);
+        return WebhooksEndpoints.all(entropy, sealing, own);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Deadlines;
@@ -34,7 +35,7 @@ class CursorsTest {
     private static final String HOOK = " /v1/webhooks/{webhook_id}";
 
     private final WebhooksFeature feature =
-            new WebhooksFeature(() -> 7, Set.of("transfer.succeeded", "hold.placed"), Set.of());
+            new WebhooksFeature(() -> 7, Sealing.NONE, Set.of("transfer.succeeded", "hold.placed"), Set.of());
     private final List<LiveRun<Webhooks>> logs =
             new ArrayList<>(CalledGroup.of(feature, 2).partitions());
     private final CalledGroup<Webhooks> group = new CalledGroup<>(feature, logs);

@@ -9,6 +9,7 @@ import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class DeliveryLimitsTest {
     private static final String HOOK = " /v1/webhooks/{webhook_id}";
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of(), Set.of());
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Sealing.NONE, Set.of(), Set.of());
     private final CalledFeature<Webhooks> called = new CalledFeature<>(feature);
     private final LiveRun<Webhooks> live = called.live();
     private final Webhooks committed = feature.state(live.tables().committed());

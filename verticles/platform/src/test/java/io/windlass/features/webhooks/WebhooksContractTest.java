@@ -5,6 +5,7 @@ import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.ports.Sealing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WebhooksContractTest {
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of(), Set.of());
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Sealing.NONE, Set.of(), Set.of());
 
     @Seeds(10)
     void webhooksKeepTheContractOfFeatures(long seed) {

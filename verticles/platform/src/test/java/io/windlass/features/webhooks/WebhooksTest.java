@@ -14,6 +14,7 @@ import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import java.time.Duration;
@@ -28,7 +29,7 @@ class WebhooksTest {
     private static final CallResult OK = CallResult.of(204, JsonMembers.NONE);
     private static final CallResult BROKEN = CallResult.of(500, JsonMembers.NONE);
 
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of(), Set.of());
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Sealing.NONE, Set.of(), Set.of());
     private final CalledFeature<Webhooks> called = new CalledFeature<>(feature);
     private final WebhookFeed feed = new WebhookFeed(0);
     private long now = 1_800_000_000_000_000_000L;
@@ -213,7 +214,7 @@ class WebhooksTest {
 
     @Test
     void bothSecretsSignDuringTheOverlapOfARotation() {
-        WebhooksFeature drawing = new WebhooksFeature(new Random(1)::nextLong, Set.of(), Set.of());
+        WebhooksFeature drawing = new WebhooksFeature(new Random(1)::nextLong, Sealing.NONE, Set.of(), Set.of());
         CalledFeature<Webhooks> node = new CalledFeature<>(drawing);
         String old = secret(node.call(
                 "PUT /v1/webhooks/{webhook_id}", "webhook_id", "w", "url", "http://a/", "events", List.of("a")));

@@ -10,8 +10,10 @@ import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.MissingKeyException;
 import java.util.Optional;
 
 /** Writes answers to clients, each in one write. Used on the connection's event loop. */
@@ -110,6 +112,9 @@ public final class Responder {
 
     /** Logs {@code exception}, sends a generic error response and returns its status. */
     public static int fail(HttpServerResponse response, Throwable exception) {
+        if (exception instanceof MissingKeyException) {
+            return send(response, Problem.of(new Unavailable(Unavailable.Reason.STARTING, exception.getMessage())));
+        }
         InternalErrors.HTTP.add(exception);
         return send(response, Problem.FAILED);
     }

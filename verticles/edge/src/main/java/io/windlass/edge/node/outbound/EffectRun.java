@@ -6,6 +6,7 @@ import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.ports.MissingKeyException;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
@@ -80,9 +81,19 @@ final class EffectRun<S> {
 
     private void send(Effect<S> effect, SendPermit permit) {
         inFlight.add(effect.id());
+        Consumer<CallResult> onResult = result -> {
+            if (permit.accepts(result)) {
+                submit(effect, result);
+            } else {
+                end(effect);
+            }
+        };
         OutboundCall call;
         try {
             call = effect.call();
+        } catch (MissingKeyException locked) {
+            onResult.accept(CallResult.failed(locked.getMessage()));
+            return;
         } catch (RowNotFetchedException missing) {
             inFlight.remove(effect.id());
             return;
@@ -91,13 +102,7 @@ final class EffectRun<S> {
             end(effect);
             return;
         }
-        outside.send(call, result -> {
-            if (permit.accepts(result)) {
-                submit(effect, result);
-            } else {
-                end(effect);
-            }
-        });
+        outside.send(call, onResult);
     }
 
     /** If a bug prevents building the command, the effect stalls until another node leads. */

@@ -25,6 +25,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
@@ -223,13 +224,13 @@ final class NewRequests {
                         field.name().equals(name) && request.find(field).isPresent());
     }
 
-    static Endpoint<Payments> putStripeAccount(String path) {
+    static Endpoint<Payments> putStripeAccount(String path, Sealing sealing) {
         return submits(
                 RecordEndpoint.put(729, path, Endpoint.Scope.OPERATE, "Sets the tenant's own account at Stripe"),
                 NewAccount.class,
                 ProviderView.class,
                 (made, request) -> Read.good(new ModeCommand.PutStripeAccount(
-                        new StripeAccount(made.tenant, made.secretKey, made.webhookSecret.orElse("")),
+                        new StripeAccount(made.tenant, made.secretKey, made.webhookSecret.orElse("")).sealed(sealing),
                         !names(ACCOUNT, request, "webhook_secret"))));
     }
 
@@ -258,12 +259,12 @@ final class NewRequests {
                 (made, request) -> Read.good(made.command(settings)));
     }
 
-    static Endpoint<Payments> putRiskRules(String path) {
+    static Endpoint<Payments> putRiskRules(String path, Sealing sealing) {
         return submits(
                 RecordEndpoint.put(717, path, Endpoint.Scope.OPERATE, "Replaces the risk rules"),
                 RiskRules.class,
                 RiskRules.class,
-                RiskCommand.PutRiskRules::of);
+                (rules, request) -> RiskCommand.PutRiskRules.of(rules, request, sealing));
     }
 
     private static <F extends Record> Endpoint<Payments> submits(

@@ -131,7 +131,7 @@ public final class PaymentEndpoints {
                         CONDITIONS.guard(NewRequests.putSeller(SELLER)),
                         closing(733, "/close", "Refuses new payments to a seller", true),
                         closing(734, "/reopen", "Accepts payments to a seller again", false),
-                        NewRequests.putStripeAccount(STRIPE),
+                        NewRequests.putStripeAccount(STRIPE, settings.sealing()),
                         post(743, "/v1/psp/opening-balance", OPERATE, "Sets the opening balance at the provider")
                                 .submits(
                                         NewRequests.OpeningBalance.class,
@@ -139,7 +139,7 @@ public final class PaymentEndpoints {
                                         (made, request) -> made.command(request, settings)),
                         NewRequests.payOut(PAYOUTS, settings),
                         NewWriteOff.endpoint(settings),
-                        CONDITIONS.guard(NewRequests.putRiskRules(RISK)),
+                        CONDITIONS.guard(NewRequests.putRiskRules(RISK, settings.sealing())),
                         NewRequests.openPayment(PAYMENTS, settings)),
                 RECORDS.stream());
         Endpoint<Payments> refund = NewRefund.endpoint(PAYMENT + "/refunds");

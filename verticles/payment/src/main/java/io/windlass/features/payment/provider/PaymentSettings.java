@@ -1,6 +1,7 @@
 package io.windlass.features.payment.provider;
 
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.ports.Sealing;
 import java.time.LocalTime;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  * @param entropy the source of tokens and secrets
  * @param hasSandbox whether the sandbox is the provider if there is no Stripe account
  * @param isPrompt whether the sandbox confirms a charge at once, without a webhook
+ * @param sealing seals the secrets that requests store
  */
 public record PaymentSettings(
         Supplier<String> origin,
@@ -27,7 +29,8 @@ public record PaymentSettings(
         Optional<LocalTime> nightly,
         Entropy entropy,
         boolean hasSandbox,
-        boolean isPrompt) {
+        boolean isPrompt,
+        Sealing sealing) {
 
     /** The longest return URL. */
     public static final int URL_CHARS_MAX = 500;
@@ -94,7 +97,15 @@ public record PaymentSettings(
     /** Settings for tools that only read data; their tokens are not random. */
     public static PaymentSettings none() {
         return new PaymentSettings(
-                () -> "http://localhost:8080", "", Set.of(), Stripe.NONE, Optional.empty(), () -> 7, true, false);
+                () -> "http://localhost:8080",
+                "",
+                Set.of(),
+                Stripe.NONE,
+                Optional.empty(),
+                () -> 7,
+                true,
+                false,
+                Sealing.NONE);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.provider;
 
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.RecordTable;
 
 /**
@@ -12,8 +13,28 @@ public record StripeAccount(int tenant, String key, String webhookSecret) {
     public static final RecordTable<Integer, StripeAccount> ROWS =
             RecordTable.of("stripe-accounts", Integer.class, StripeAccount.class);
 
+    private static final String KEY = "stripe key";
+    private static final String WEBHOOK_SECRET = "stripe webhook secret";
+
     public Psp psp() {
         return Psp.ofKey(key, true);
+    }
+
+    /** This account as it is stored. The start of the key, which names its mode, stays in the clear. */
+    public StripeAccount sealed(Sealing sealing) {
+        int mode = "sk_test_".length();
+        return new StripeAccount(
+                tenant,
+                key.substring(0, mode) + sealing.seal(tenant, KEY, key.substring(mode)),
+                sealing.seal(tenant, WEBHOOK_SECRET, webhookSecret));
+    }
+
+    public String openKey(Sealing sealing) {
+        return sealing.open(tenant, KEY, key);
+    }
+
+    public String openWebhookSecret(Sealing sealing) {
+        return sealing.open(tenant, WEBHOOK_SECRET, webhookSecret);
     }
 
     /** Leaves out the secrets, because tools print events. */

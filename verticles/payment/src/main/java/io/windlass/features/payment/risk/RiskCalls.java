@@ -14,6 +14,9 @@ import java.util.Map;
 
 /** The requests that ask a risk service for its decision. */
 public record RiskCalls(RiskReview review) {
+    /** The field for which the password of the service is sealed. */
+    static final String URL = "risk url";
+
     private static final int AT_ONCE = 100;
 
     /** The requests to risk services that are due. */
@@ -27,9 +30,9 @@ public record RiskCalls(RiskReview review) {
         String body = JsonText.of(ListPayments.ListedPayment.of(committed, committed.payment(review.id())));
         return new Effect<>(
                 "review " + review.id() + "/" + review.retry().attempts(),
-                new HttpCall(
+                () -> new HttpCall(
                         "POST",
-                        review.url(),
+                        committed.settings().sealing().openPassword(review.id().tenant(), URL, review.url()),
                         Map.of("Content-Type", "application/json"),
                         body,
                         review.id().tenant()),

@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
@@ -40,7 +41,7 @@ public sealed interface RiskCommand extends PaymentCommand {
         }
 
         /** Checks the limits: one with a misspelt currency would let every payment pass. */
-        public static Read<PutRiskRules> of(RiskRules rules, Request request) {
+        public static Read<PutRiskRules> of(RiskRules rules, Request request, Sealing sealing) {
             for (int i = 0; i < rules.amountLimits().size(); i++) {
                 RiskRules.AmountLimit limit = rules.amountLimits().get(i);
                 String field = "amount_limits/" + i;
@@ -52,7 +53,8 @@ public sealed interface RiskCommand extends PaymentCommand {
             }
             return rules.serviceUrl().filter(Urls::hasMask).isPresent()
                     ? Read.bad(FieldType.INVALID_FIELD, "service_url", Urls.maskRefusal("service_url"))
-                    : Read.good(new PutRiskRules(rules));
+                    : Read.good(new PutRiskRules(
+                            rules.withUrl(url -> sealing.sealPassword(rules.tenant(), RiskCalls.URL, url))));
         }
 
         @Override

@@ -11,6 +11,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The risk rules of a tenant. Each new payment passes them before it is sent to the provider. */
 public record RiskRules(
@@ -51,7 +52,11 @@ public record RiskRules(
 
     /** These rules as answers show them: without the password of the service. */
     public RiskRules masked() {
-        return new RiskRules(tenant, blockedBuyers, amountLimits, paymentsPerHour, serviceUrl.map(Urls::masked));
+        return withUrl(Urls::masked);
+    }
+
+    public RiskRules withUrl(UnaryOperator<String> change) {
+        return new RiskRules(tenant, blockedBuyers, amountLimits, paymentsPerHour, serviceUrl.map(change));
     }
 
     public static RiskRules none(int tenant) {

@@ -7,10 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Builds requests to the API of Stripe. */
-record StripeApi(String url, String secretKey) {
+/**
+ * Builds requests to the API of Stripe.
+ *
+ * @param secretKey as it is stored, perhaps sealed
+ * @param openKey opens it, once a request is sent
+ */
+record StripeApi(String url, String secretKey, Supplier<String> openKey) {
     /** The version that the requests and their answers are written for. */
     static final String VERSION = "2026-07-29.dahlia";
 
@@ -61,7 +67,7 @@ record StripeApi(String url, String secretKey) {
 
     private HttpCall call(String method, String path, Map<String, String> headers, String body) {
         Map<String, String> all = new LinkedHashMap<>(headers);
-        all.put("Authorization", "Bearer " + secretKey);
+        all.put("Authorization", "Bearer " + openKey.get());
         all.put("Stripe-Version", VERSION);
         all.put("Content-Type", "application/x-www-form-urlencoded");
         return new HttpCall(method, url + path, all, body, HttpCall.OF_SETTINGS);

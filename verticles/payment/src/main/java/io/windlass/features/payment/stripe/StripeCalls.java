@@ -129,9 +129,11 @@ public record StripeCalls(Payments committed, Deadlines deadlines, int incarnati
                     .accounts
                     .find(account.tenant())
                     .filter(own -> own.psp() == account.psp())
-                    .map(own -> new StripeApi(node.url(), own.key()));
+                    .map(own -> new StripeApi(node.url(), own.key(), () -> own.openKey(settings.sealing())));
         }
         boolean isServed = account.psp() == settings.psp() || !committed.books.isOpen(account.tenant());
-        return node.isUsed() && isServed ? Optional.of(new StripeApi(node.url(), node.key())) : Optional.empty();
+        return node.isUsed() && isServed
+                ? Optional.of(new StripeApi(node.url(), node.key(), node::key))
+                : Optional.empty();
     }
 }

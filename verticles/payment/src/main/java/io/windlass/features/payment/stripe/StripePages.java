@@ -106,7 +106,8 @@ public record StripePages(PaymentSettings settings) {
         return acknowledged(new Verb.Run<>(
                 RESULT,
                 ignored -> Read.good(partitions -> webhook.find(partitions)
-                        .map(found -> isSigned(request, found.secret()) ? webhook.intent(found) : forged())
+                        .map(found ->
+                                isSigned(request, found.secret(settings.sealing())) ? webhook.intent(found) : forged())
                         .then(Plan::submit))));
     }
 

@@ -15,6 +15,7 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -74,8 +75,8 @@ final class StripeWebhook {
 
     record Found(Optional<StripeAccount> account, Optional<Payment.Id> payment) {
         /** The secret of the sender's account; empty for none. */
-        String secret() {
-            return account.map(StripeAccount::webhookSecret).orElse("");
+        String secret(Sealing sealing) {
+            return account.map(own -> own.openWebhookSecret(sealing)).orElse("");
         }
     }
 

@@ -9,6 +9,7 @@ import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.PaymentSettings.Fault;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,8 @@ class SandboxTest {
                 Optional.empty(),
                 () -> 7,
                 true,
-                false);
+                false,
+                Sealing.NONE);
         return new PaymentEffects(
                 shop.committed(),
                 settings,
