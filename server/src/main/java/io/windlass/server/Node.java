@@ -100,8 +100,8 @@ final class Node {
                 .map(settings -> new PeerNetwork(vertx, settings, registry));
         this.live = new LiveLocations(config, vertx, engines, this::link, others(), disk.root(), this::trailBytes);
         this.drafts = new UnownedDrafts(config, vertx, counts);
-        Sealing sealing =
-                config.access().sealing().apply(() -> access().callers().log().sealingKey());
+        Sealing sealing = new Sealing(
+                config.access().sealingKeys(), () -> access().callers().log().sealingKey());
         this.features = features(maker, sealing);
         this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
         Pinning pinning = config.loops().isPinned() ? Pinning.on() : Pinning.off();

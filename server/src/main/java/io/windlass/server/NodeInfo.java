@@ -6,14 +6,12 @@ import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeyLog;
 import io.windlass.edge.http.pages.Asset;
 import io.windlass.edge.http.pages.NodeStatus;
-import io.windlass.edge.http.pages.NodeStatus.RefusedWrites;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
-import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.server.config.MapTiles;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
@@ -108,12 +106,7 @@ final class NodeInfo implements NodeStatus {
                 "sandbox",
                 config.systems().has(Systems.Name.PAYMENTS) && config.payments().hasSandbox());
         out.flag("ships_log", config.store().shippingSeconds() > 0);
-        out.flag(
-                "seals",
-                keys.ring()
-                        .map(KeyRing::secret)
-                        .filter(secret -> !keys.open(secret).orElse(secret).equals(secret))
-                        .isPresent());
+        out.flag("seals", keys.seals());
     }
 
     private Document info(List<Document> holders) {

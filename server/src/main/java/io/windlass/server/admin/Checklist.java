@@ -38,10 +38,15 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
 
     /** The checks that leave the exit code as it is. */
     List<CheckLine> warnings() {
-        return List.of(each(
-                "format",
-                node -> node.values("windlass_upgrade_unfinished").noneMatch(value -> value > 0),
-                "all nodes could write a newer format, which corrects faults: send POST /v1/cluster/format"));
+        return List.of(
+                each(
+                        "format",
+                        node -> node.values("windlass_upgrade_unfinished").noneMatch(value -> value > 0),
+                        "all nodes could write a newer format, which corrects faults: send POST /v1/cluster/format"),
+                each(
+                        "sealing",
+                        node -> node.has("seals"),
+                        "backups hold secrets in the clear: give every node the same secrets.keys.file"));
     }
 
     private List<CheckLine> presence() {

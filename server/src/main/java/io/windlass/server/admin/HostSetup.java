@@ -332,8 +332,10 @@ final class HostSetup {
         if (keys.isEmpty() || !reader.putFile(Setting.SECRETS_KEYS, keyFile)) {
             return "";
         }
-        String earlier = Files.exists(keyFile) ? Files.readString(keyFile) : "";
-        HostFile.SERVICE.write(keyFile, String.join("\n", keys) + "\n" + earlier);
+        List<String> earlier = Files.exists(keyFile) ? Files.readAllLines(keyFile) : List.of();
+        HostFile.SERVICE.write(
+                keyFile,
+                Stream.concat(keys.stream(), earlier.stream()).distinct().collect(Collectors.joining("\n", "", "\n")));
         return "wrote " + keyFile
                 + ": keep a copy of its own, since no backup has it and no stored secret opens without it\n";
     }

@@ -30,7 +30,7 @@ record NodeFacts(URI address, JsonObject info, JsonObject cluster, String meters
     }
 
     boolean has(String setup) {
-        return info.getJsonObject("setup").getBoolean(setup);
+        return info.getJsonObject("setup").getBoolean(setup, false);
     }
 
     /** The values of all series of a meter. */

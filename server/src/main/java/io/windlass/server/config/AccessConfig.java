@@ -3,15 +3,12 @@ package io.windlass.server.config;
 import io.windlass.edge.access.JwtSettings;
 import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
-import io.windlass.kernel.ports.Sealing;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -21,14 +18,14 @@ import java.util.stream.Stream;
  * @param isLegacy whether every tenant keeps the rights that the first two releases gave it
  * @param egress the way to other programs
  * @param paysUnowned whether a user's token may pay a hotel draft that has no user; empty if the data decides
- * @param sealing binds the keys of {@code secrets.keys} to the one that the cluster uses
+ * @param sealingKeys the keys of {@code secrets.keys}
  */
 public record AccessConfig(
         Optional<JwtSettings> jwt,
         boolean isLegacy,
         EgressSettings egress,
         Optional<Boolean> paysUnowned,
-        Function<Supplier<Optional<String>>, Sealing> sealing) {
+        List<String> sealingKeys) {
     private static final int KEY_CHARS_MIN = 32;
 
     static AccessConfig of(Settings settings, GroupCounts counts, boolean isLocal) throws IOException {
@@ -48,7 +45,7 @@ public record AccessConfig(
                 isLegacy,
                 counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress,
                 settings.onOrOff(Setting.HOTEL_PAY_UNOWNED),
-                inUse -> new Sealing(keys, inUse));
+                keys);
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {

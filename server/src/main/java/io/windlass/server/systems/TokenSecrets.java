@@ -99,17 +99,22 @@ public final class TokenSecrets {
             List<String> others =
                     answers.stream().flatMap(one -> one.result().stream()).toList();
             if (others.isEmpty()) {
-                LOG.warn("new secrets are sealed with the key [{}], in place of [{}]", sealing.firstKey(), inUse);
+                LOG.warn("all nodes seal with {} from now on, in place of {}", named(sealing.firstKey()), named(inUse));
             } else if (!others.equals(awaited)) {
                 LOG.warn(
-                        "secrets stay with the key [{}]: the nodes {} are down, or secrets.keys begins with another key there than [{}]",
-                        inUse,
-                        others,
-                        sealing.firstKey());
+                        "the cluster still seals with {}: secrets.keys begins with {} here, and the nodes {} differ or"
+                                + " are down",
+                        named(inUse),
+                        named(sealing.firstKey()),
+                        others);
             }
             awaited = others;
             return others.isEmpty() ? sealing.firstKey() : inUse;
         });
+    }
+
+    private static String named(String keyId) {
+        return keyId.isEmpty() ? "no key" : "the key " + keyId;
     }
 
     /** Completes with the name of {@code node} unless it has the same first key. */

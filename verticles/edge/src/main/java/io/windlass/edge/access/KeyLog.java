@@ -52,6 +52,14 @@ public interface KeyLog extends AuditTrail {
         return ring().map(known -> Sealing.keyOf(known.secret()));
     }
 
+    /** Whether the cluster seals secrets, with a key that this node has. */
+    default boolean seals() {
+        return ring().map(KeyRing::secret)
+                .filter(secret -> !Sealing.keyOf(secret).isEmpty())
+                .flatMap(this::open)
+                .isPresent();
+    }
+
     /** Whether the node has long been cut off, so that it may have missed new keys, revocations and sign-outs. */
     default boolean isStale() {
         return false;

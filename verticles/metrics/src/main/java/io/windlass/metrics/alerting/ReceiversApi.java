@@ -15,6 +15,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Section;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,11 @@ public final class ReceiversApi {
         int tenant = query.tenant();
         Receiver receiver = new AlertState(entries.load(tenant)).receivers.get(query.name());
         if (receiver == null) {
-            throw AlertingException.unknown("there is no receiver with this name");
+            String stored = of(query, Kind.RECEIVER).getOrDefault(query.name(), "");
+            throw Secrets.isLocked(stored)
+                    ? AlertingException.unavailable(
+                            Json.tree(stored).path("locked").asText())
+                    : AlertingException.unknown("there is no receiver with this name");
         }
         long now = System.currentTimeMillis();
         AlertGroup group = testGroup(query.name(), true, now);

@@ -110,7 +110,7 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
         }
     }
 
-    /** Stores the members of a {@code KeyRing}, unless another node has changed {@code replaced} first. Sent by the node. */
+    /** Stores the secrets of a {@code KeyRing}, unless another node has changed {@code replaced} first. */
     @Message(value = 0x0B06, format = 6)
     record ReplaceTokenSecret(String replaced, String secret, long sinceMillis, String previous, int incarnation)
             implements KeysCommand {

@@ -129,8 +129,8 @@ public final class KeysFeature
     }
 
     /**
-     * The plan that rotates the secret for tokens, or moves it to another sealing key; empty if neither is due. A secret
-     * is rotated each day, after a restore, and if it cannot be opened.
+     * The plan that rotates the secret for tokens, or moves it to another sealing key; empty if neither is due. A
+     * secret is rotated each day, after a restore, and if it cannot be opened.
      *
      * @param keyId the key that is to seal it, and with it all later secrets; empty for none
      * @param incarnation that of this cluster

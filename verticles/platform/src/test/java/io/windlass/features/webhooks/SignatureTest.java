@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +44,10 @@ class SignatureTest {
                 0,
                 0,
                 0);
-        HttpCall first =
-                webhook.request(news, new Standing(webhook.id(), false, "", 0, Optional.empty()), 5_000_000_000L);
-        HttpCall second =
-                webhook.request(news, new Standing(webhook.id(), false, "", 0, Optional.empty()), 6_000_000_000L);
+        HttpCall first = webhook.request(
+                news, new Standing(webhook.id(), false, "", 0, Optional.empty()), Sealing.NONE, 5_000_000_000L);
+        HttpCall second = webhook.request(
+                news, new Standing(webhook.id(), false, "", 0, Optional.empty()), Sealing.NONE, 6_000_000_000L);
         assertEquals(
                 "{\"type\":\"a\",\"timestamp\":\"1970-01-01T00:00:00.000000000Z\"," + "\"data\":{\"x\":1}}",
                 first.body());
