@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -63,6 +64,7 @@ class ClusterSetupTest {
         assertEquals("https://[::1]:8080", joined.text(Setting.HTTP_URL));
         assertEquals("hush", joined.text(Setting.SMTP_PASSWORD));
         assertTrue(joined.isDefault(Setting.NODE_ZONE));
+        assertTrue(joined.isDefault(Setting.SECRETS_KEYS));
         assertTrue(joined.isDefault(Setting.DIRECTORY_LISTEN));
         assertFalse(Files.readString(file("a")).contains("hush"));
         assertFalse(Files.exists(directory.resolve("b/tls/authority.key")));
@@ -70,6 +72,30 @@ class ClusterSetupTest {
                 PosixFilePermissions.fromString("rw-------"),
                 Files.getPosixFilePermissions(directory.resolve("a/tls/authority.key")));
         assertEquals(List.of("enable windlass.service", "restart --no-block windlass.service"), calls());
+    }
+
+    @Test
+    void sealMakesAKeyThatJoinCopiesIntoAFile() throws IOException {
+        Files.createDirectories(file("a").getParent());
+        Files.copy(Project.root().resolve("conf/windlass.yaml"), file("a"));
+
+        String output = on("a", "init", "--seal", "a.example", "b.example", "c.example")
+                .done()
+                .output();
+        on("b", "join", new JsonObject(output.split("\n", 2)[0]).getString("token"))
+                .done();
+
+        String key = Files.readString(directory.resolve("a/secrets.keys")).strip();
+        assertTrue(output.contains("keep a copy of its own"), output);
+        assertTrue(key.length() >= 32 && !output.contains(key));
+        for (String host : List.of("a", "b")) {
+            assertEquals(
+                    List.of(key),
+                    new SettingsReader().file(file(host)).settings().list(Setting.SECRETS_KEYS));
+            assertFalse(Files.readString(file(host)).contains(key));
+            assertFalse(Files.getPosixFilePermissions(directory.resolve(host + "/secrets.keys"))
+                    .contains(PosixFilePermission.OTHERS_READ));
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.SampleGrants;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -17,22 +18,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The holder of a key knows its hash, and can sign tokens without asking a node. */
 class SelfSignedTokenTest {
     private final KeySecret key = KeySecret.draw(new Random(1));
+    private final long soon = Instant.now().getEpochSecond() + Callers.TOKEN_SECONDS_MAX;
 
     @Test
     void aTokenHasOnlyTheScopesOfItsKey() {
-        String all = "4000000000 read+write+score+operate /v1";
+        String all = soon + " read+write+score+operate /v1";
         assertEquals(
                 Set.of(Scope.SCORE), CallersTest.scopes(caller("score", all).orElseThrow()));
         assertEquals(Set.of(Scope.READ), CallersTest.scopes(caller("read", all).orElseThrow()));
         assertEquals(
                 Set.of(),
-                CallersTest.scopes(caller("read", "4000000000 operate /v1").orElseThrow()));
+                CallersTest.scopes(caller("read", soon + " operate /v1").orElseThrow()));
     }
 
     @Test
     void aTokenDoesNotGainTheOtherScopesOfItsKey() {
-        Caller caller = caller("read+write+operate", "4000000000 read /v1").orElseThrow();
+        Caller caller = caller("read+write+operate", soon + " read /v1").orElseThrow();
         assertEquals(Set.of(Scope.READ), CallersTest.scopes(caller));
+    }
+
+    @Test
+    void aTokenThatClaimsALongerLifeThanANodeGivesIsRefused() {
+        assertEquals(Optional.empty(), caller("read", (soon + Callers.TOKEN_SECONDS_MAX) + " read /v1"));
     }
 
     @ParameterizedTest
@@ -43,7 +50,7 @@ class SelfSignedTokenTest {
 
     @Test
     void dataThatThisVersionBeganTakesNoTokenThatAKeySigned() {
-        assertEquals(Optional.empty(), caller("read", "4000000000 read /v1", false));
+        assertEquals(Optional.empty(), caller("read", soon + " read /v1", false));
     }
 
     private Optional<Caller> caller(String keyScopes, String claims) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -30,6 +31,7 @@ class PageTokenTest {
     private static final String OTHER_SITE = "Origin: http://shop.example\r\n";
 
     private final KeySecret reader = KeySecret.draw(new Random(2));
+    private final long inAnHour = Instant.now().getEpochSecond() + Callers.TOKEN_SECONDS_MAX;
     private final Callers callers =
             new Callers(List.of(reader.key("0", "read", SampleGrants.SYSTEMS).orElseThrow()), () -> Quota.UNLIMITED);
     private final ServerFixture server = new ServerFixture(HttpSettings.of("127.0.0.1", 0), callers);
@@ -56,7 +58,7 @@ class PageTokenTest {
     void aTokenThatIsOverOrChangedLetsNobodyIn() throws Exception {
         String over = token(DIGEST, 1);
         assertEquals(401, digest(over, "").status());
-        String valid = token(DIGEST, 4_000_000_000L);
+        String valid = token(DIGEST, inAnHour);
         assertEquals(200, digest(valid, "").status());
         assertEquals(
                 401, digest(valid.substring(0, valid.length() - 2) + "AA", "").status());
@@ -89,7 +91,7 @@ class PageTokenTest {
                 return answer;
             }
         };
-        String target = "/v1/stream?access_token=" + token(tokenPath, 4_000_000_000L);
+        String target = "/v1/stream?access_token=" + token(tokenPath, inAnHour);
         URI address = URI.create("ws://127.0.0.1:" + server.port() + target);
         WebSocket socket = HttpClient.newHttpClient()
                 .newWebSocketBuilder()

@@ -14,6 +14,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Section;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -161,11 +162,12 @@ final class AlertState {
                         () -> AlertmanagerConfig.read(Section.of(Json.tree(text)), reader(snapshot))));
     }
 
-    /** Whether the tenant has an {@code alertmanager.yml} that cannot be read. */
+    /** Whether the tenant has an {@code alertmanager.yml} that cannot be read, or a receiver without its key. */
     boolean isConfigBroken() {
-        return config.isEmpty()
-                && ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE)
-                        .isPresent();
+        return (config.isEmpty()
+                        && ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE)
+                                .isPresent())
+                || snapshot.of(Kind.RECEIVER).values().stream().anyMatch(Secrets::isLocked);
     }
 
     long resolveMillis() {

@@ -3,15 +3,19 @@ package io.windlass.features.keys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SampleGrants;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.GoldenEvents;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.Sealing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeysTest {
+    private static final long DAY_MILLIS = 86_400_000;
+
     private int drawn;
     private final KeysFeature feature = new KeysFeature(
             () -> {
@@ -99,6 +105,63 @@ class KeysTest {
         called.live().submit(new KeysCommand.SetTokenSecret("first"));
         called.live().submit(new KeysCommand.SetTokenSecret("second"));
         assertEquals("first", called.live().decided().head().secret());
+    }
+
+    @Test
+    void theTokenSecretRotatesEachDayAndTheOldOneLastsAsLongAsItsTokens() {
+        KeyRing first = renewed(0, 0);
+        assertEquals(first, renewed(0, DAY_MILLIS - 120_000));
+
+        KeyRing second = renewed(0, DAY_MILLIS);
+
+        long switchMillis = second.secretSinceMillis();
+        assertEquals(first.secret(), second.signing(DAY_MILLIS), "other nodes may not know the new one yet");
+        assertNotEquals(first.secret(), second.signing(switchMillis));
+        assertEquals(
+                List.of(second.secret(), first.secret()),
+                second.accepted(switchMillis + 3_600_000).toList());
+        assertEquals(
+                List.of(second.secret()),
+                second.accepted(switchMillis + KeyRing.LIFE_MILLIS).toList());
+    }
+
+    @Test
+    void aRestoredCopySignsWithASecretOfItsOwnAtOnce() {
+        KeyRing source = renewed(0, 0);
+
+        KeyRing copy = renewed(7, 1);
+
+        assertNotEquals(source.secret(), copy.signing(1));
+        assertTrue(copy.accepted(1).anyMatch(source.secret()::equals));
+        assertEquals(copy, renewed(7, 2));
+    }
+
+    @Test
+    void aClockThatWasAheadNeitherEndsTokensNorStopsTheRotation() {
+        KeyRing first = renewed(0, 0);
+        renewed(0, 30 * DAY_MILLIS);
+
+        KeyRing corrected = renewed(0, 8_000);
+
+        assertTrue(corrected.accepted(8_000).anyMatch(first.secret()::equals));
+        assertNotEquals(first.secret(), corrected.signing(120_000));
+    }
+
+    @Test
+    void ofTwoNodesThatRotateTheSameSecretOnlyTheFirstDoes() {
+        called.live().submit(new KeysCommand.ReplaceTokenSecret("", "first", 1, "", 0));
+        called.live().submit(new KeysCommand.ReplaceTokenSecret("", "second", 1, "", 0));
+        assertEquals("first", ring().secret());
+    }
+
+    private KeyRing renewed(int incarnation, long nowMillis) {
+        feature.renewingTokenSecret(ring(), Sealing.NONE, "", incarnation, nowMillis)
+                .ifPresent(plan -> Plans.run(plan, List.of(called.live())));
+        return ring();
+    }
+
+    private KeyRing ring() {
+        return called.live().decided().ring();
     }
 
     @Test

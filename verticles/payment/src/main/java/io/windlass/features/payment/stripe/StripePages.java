@@ -105,10 +105,16 @@ public record StripePages(PaymentSettings settings) {
         StripeWebhook webhook = new StripeWebhook(request.members(), settings, Optional.of(tenant));
         return acknowledged(new Verb.Run<>(
                 RESULT,
-                ignored -> Read.good(partitions -> webhook.find(partitions)
-                        .map(found ->
-                                isSigned(request, found.secret(settings.sealing())) ? webhook.intent(found) : forged())
-                        .then(Plan::submit))));
+                ignored -> Read.good(
+                        partitions -> webhook.find(partitions).then(found -> ownNotice(request, webhook, found)))));
+    }
+
+    private Step<Payments, Answer> ownNotice(PageRequest request, StripeWebhook webhook, StripeWebhook.Found found) {
+        try {
+            return Plan.submit(isSigned(request, found.secret(settings.sealing())) ? webhook.intent(found) : forged());
+        } catch (MissingKeyException locked) {
+            return Plan.done(new Unavailable(Unavailable.Reason.STARTING, locked.getMessage()));
+        }
     }
 
     /** A command that is refused for its signature. */
