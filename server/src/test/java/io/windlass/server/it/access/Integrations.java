@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Gives a node a secret in each field that its OpenAPI document has for one, and stands in for all that it then calls. */
+/** Gives a node every secret that its OpenAPI document has a field for, and stands in for all that it calls. */
 final class Integrations implements AutoCloseable {
     private static final Pattern SECRET_NAME = Pattern.compile("secret|password|token|credential|(api|private)_key");
     private static final Pattern MARK = Pattern.compile("<(\\w+)>");

@@ -107,13 +107,14 @@ class SealedSecretsIT {
                     "/v1/prometheus-config",
                     "/v1/alertmanager-config",
                     "/v1/psp",
+                    "/v1/payments/p-1",
                     "/v1/webhooks/w1/deliveries")) {
                 Await.until(() -> owner.get(path).body(), body -> body.contains(LACKS));
             }
             for (Got refused : List.of(owner.plain().post("/v1/receivers/x/test", ""), stripeEvent(owner.plain()))) {
                 assertTrue(refused.expect(503).body().contains(LACKS), refused.body());
             }
-            Await.until(() -> owner.get("/v1/scrapes").status() == 200);
+            owner.get("/v1/scrapes").expect(200);
             owner.delete("/v1/receivers/x").expect(200);
             assertFalse(node.server.stderr().contains("Exception"), node.server::stderr);
         }
@@ -188,7 +189,8 @@ class SealedSecretsIT {
         owner.put("/v1/sellers/s1", "{\"name\":\"Shop\",\"currency\":\"USD\"}");
         owner.post("/v1/payments", """
                 {"payment_id":"p-%d","buyer":"u1","return_url":"https://shop.example/thanks",
-                 "orders":[{"order_id":"o-%<d","seller_id":"s1","amount":"9.00","currency":"USD"}]}""".formatted(uses)).expect(201);
+                 "orders":[{"order_id":"o-%<d","seller_id":"s1","amount":"9.00","currency":"USD"}]}
+                """.formatted(uses)).expect(201);
     }
 
     private Got stripeEvent(Client client) {

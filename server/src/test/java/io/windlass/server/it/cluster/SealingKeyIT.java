@@ -82,16 +82,25 @@ class SealingKeyIT {
         try (PlacedNodes nodes = new PlacedNodes(place, 3, keys, "secrets.keys=" + FIRST)) {
             Await.until(() -> check(nodes).contains("ok    sealing"));
             restart(nodes, 1, "");
+            store(owner(nodes, 2), "kept").expect(201);
             Client keyless = owner(nodes, 1).plain();
 
             for (Got refused : List.of(
                     store(keyless, "lost"),
+                    keyless.post("/v1/webhooks/kept/secret", "{}", "Idempotency-Key", "k-1"),
+                    keyless.put("/v1/psp/stripe", "{\"secret_key\":\"sk_test_1\"}"),
+                    keyless.send(
+                            "PUT",
+                            "/v1/risk/rules",
+                            "{\"service_url\":\"http://u:p@%s/\"}"
+                                    .formatted(keyless.base().getAuthority()),
+                            "If-Match",
+                            "*"),
                     keyless.put("/v1/receivers/r", "{\"email\":{\"to\":[\"ops@example.org\"]}}"),
                     keyless.post("/v1/tokens?user=ann", ""))) {
                 assertTrue(refused.expect(503).body().contains("lacks the key " + id(FIRST)), refused.body());
             }
             assertTrue(check(nodes).contains("WARN  sealing (node 1)"));
-            store(owner(nodes, 2), "kept").expect(201);
         }
     }
 

@@ -16,8 +16,10 @@ class SealingTest {
 
     @Test
     void aStoredTextOpensInEveryVersion() {
-        assertEquals("GOLDEN", sealed);
-        assertEquals("hüsh", old.open(1, "field", "GOLDEN"));
+        String stored = "sealed.81fcd2817f5b1fa1.ae149f7c6646fb042e51d25a.gyzD84oPtfK1Qg1LsEl3pP9nVpUV";
+
+        assertEquals(stored, sealed);
+        assertEquals("hüsh", old.open(1, "field", stored));
     }
 
     @Test

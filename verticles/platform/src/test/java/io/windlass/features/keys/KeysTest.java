@@ -16,9 +16,12 @@ import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Sealing;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -161,7 +164,13 @@ class KeysTest {
     }
 
     private KeyRing ring() {
-        return called.live().decided().ring();
+        List<KeyRing> found = new ArrayList<>();
+        called.live().commitAll();
+        called.live().ask((Keys committed, Moment now) -> {
+            found.add(committed.ring());
+            return new Finding.Found<>(KeysEvent.NOTHING);
+        });
+        return found.get(0);
     }
 
     @Test

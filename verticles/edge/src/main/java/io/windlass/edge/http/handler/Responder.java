@@ -10,7 +10,6 @@ import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.MissingKeyException;
@@ -112,8 +111,8 @@ public final class Responder {
 
     /** Logs {@code exception}, sends a generic error response and returns its status. */
     public static int fail(HttpServerResponse response, Throwable exception) {
-        if (exception instanceof MissingKeyException) {
-            return send(response, Problem.of(new Unavailable(Unavailable.Reason.STARTING, exception.getMessage())));
+        if (exception instanceof MissingKeyException locked) {
+            return send(response, Problem.of(locked.answer()));
         }
         InternalErrors.HTTP.add(exception);
         return send(response, Problem.FAILED);

@@ -14,6 +14,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.MissingKeyException;
 import io.windlass.kernel.query.Survey;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -60,7 +61,13 @@ record CallRun<S>(
                 end.accept(reply);
             }
         });
-        way.attempt(() -> serve(way));
+        way.attempt(() -> {
+            try {
+                serve(way);
+            } catch (MissingKeyException locked) {
+                way.accept(Reply.of(locked.answer()));
+            }
+        });
     }
 
     private void serve(ReplyWay<Reply> way) {

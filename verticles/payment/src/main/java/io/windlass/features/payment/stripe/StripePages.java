@@ -16,9 +16,11 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Method;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
+import io.windlass.kernel.ports.MissingKeyException;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageAnswer;
 import io.windlass.kernel.protocol.PageRequest;
@@ -113,7 +115,7 @@ public record StripePages(PaymentSettings settings) {
         try {
             return Plan.submit(isSigned(request, found.secret(settings.sealing())) ? webhook.intent(found) : forged());
         } catch (MissingKeyException locked) {
-            return Plan.done(new Unavailable(Unavailable.Reason.STARTING, locked.getMessage()));
+            return Plan.done(locked.answer());
         }
     }
 
