@@ -106,6 +106,7 @@ final class NodeInfo implements NodeStatus {
                 "sandbox",
                 config.systems().has(Systems.Name.PAYMENTS) && config.payments().hasSandbox());
         out.flag("ships_log", config.store().shippingSeconds() > 0);
+        out.flag("seals", keys.seals());
     }
 
     private Document info(List<Document> holders) {

@@ -18,9 +18,16 @@ import java.util.stream.Stream;
  * @param isLegacy whether every tenant keeps the rights that the first two releases gave it
  * @param egress the way to other programs
  * @param paysUnowned whether a user's token may pay a hotel draft that has no user; empty if the data decides
+ * @param sealingKeys the keys of {@code secrets.keys}
  */
 public record AccessConfig(
-        Optional<JwtSettings> jwt, boolean isLegacy, EgressSettings egress, Optional<Boolean> paysUnowned) {
+        Optional<JwtSettings> jwt,
+        boolean isLegacy,
+        EgressSettings egress,
+        Optional<Boolean> paysUnowned,
+        List<String> sealingKeys) {
+    private static final int KEY_CHARS_MIN = 32;
+
     static AccessConfig of(Settings settings, GroupCounts counts, boolean isLocal) throws IOException {
         boolean isLegacy = switch (settings.text(Setting.ACCESS_LEGACY)) {
             case "auto" -> counts.hasNoOwner();
@@ -29,11 +36,16 @@ public record AccessConfig(
             default -> throw new SettingsException("access.legacy is auto or off");
         };
         EgressSettings egress = OutboundConfig.of(settings, isLocal, counts.isBeforeFormat4());
+        List<String> keys = settings.list(Setting.SECRETS_KEYS);
+        if (keys.stream().anyMatch(key -> key.length() < KEY_CHARS_MIN)) {
+            throw new SettingsException("secrets.keys has a key of less than 32 characters: use openssl rand -hex 32");
+        }
         return new AccessConfig(
                 jwt(settings),
                 isLegacy,
                 counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress,
-                settings.onOrOff(Setting.HOTEL_PAY_UNOWNED));
+                settings.onOrOff(Setting.HOTEL_PAY_UNOWNED),
+                keys);
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {

@@ -12,6 +12,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.MissingKeyException;
 import java.util.Optional;
 
 /** Writes answers to clients, each in one write. Used on the connection's event loop. */
@@ -110,6 +111,9 @@ public final class Responder {
 
     /** Logs {@code exception}, sends a generic error response and returns its status. */
     public static int fail(HttpServerResponse response, Throwable exception) {
+        if (exception instanceof MissingKeyException locked) {
+            return send(response, Problem.of(locked.answer()));
+        }
         InternalErrors.HTTP.add(exception);
         return send(response, Problem.FAILED);
     }

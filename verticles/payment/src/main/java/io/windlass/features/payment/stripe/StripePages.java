@@ -16,9 +16,11 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Method;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
+import io.windlass.kernel.ports.MissingKeyException;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageAnswer;
 import io.windlass.kernel.protocol.PageRequest;
@@ -105,9 +107,16 @@ public record StripePages(PaymentSettings settings) {
         StripeWebhook webhook = new StripeWebhook(request.members(), settings, Optional.of(tenant));
         return acknowledged(new Verb.Run<>(
                 RESULT,
-                ignored -> Read.good(partitions -> webhook.find(partitions)
-                        .map(found -> isSigned(request, found.secret()) ? webhook.intent(found) : forged())
-                        .then(Plan::submit))));
+                ignored -> Read.good(
+                        partitions -> webhook.find(partitions).then(found -> ownNotice(request, webhook, found)))));
+    }
+
+    private Step<Payments, Answer> ownNotice(PageRequest request, StripeWebhook webhook, StripeWebhook.Found found) {
+        try {
+            return Plan.submit(isSigned(request, found.secret(settings.sealing())) ? webhook.intent(found) : forged());
+        } catch (MissingKeyException locked) {
+            return Plan.done(locked.answer());
+        }
     }
 
     /** A command that is refused for its signature. */
