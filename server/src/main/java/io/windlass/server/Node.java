@@ -68,6 +68,7 @@ final class Node {
     private final GroupCounts counts;
     private final UnownedDrafts drafts;
     private final NodeScrub scrub;
+    private final Timekeeper time;
 
     /** The start up to the open ports. It creates workers, which a closed Vert.x refuses, so a stop waits for it. */
     private Future<Integer> opening = Future.succeededFuture();
@@ -87,6 +88,7 @@ final class Node {
         this.config = config;
         this.disk = disk;
         this.counts = new GroupCounts(disk);
+        this.time = new Timekeeper(config.clock(), disk.root(), registry);
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(config.loops().all()));
@@ -219,10 +221,12 @@ final class Node {
         upgrade.watch(vertx, registry);
         NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry, access.callers(), budget);
         return measureLoops()
+                .onSuccess(done -> time.start(vertx, peers))
                 .compose(done -> access.start())
                 .compose(done -> drafts.begin(disk))
                 .compose(done -> storage.checkCopy(vertx))
-                .compose(done -> data.begin(config.segmentBytes()))
+                .compose(
+                        done -> data.begin(config.segmentBytes(), config.clock().epochNanos()))
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port));

@@ -2,16 +2,19 @@ package io.windlass.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
+import io.windlass.base.wire.Timestamps;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeyLog;
 import io.windlass.edge.http.pages.Asset;
 import io.windlass.edge.http.pages.NodeStatus;
+import io.windlass.edge.http.pages.NodeStatus.RefusedWrites;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.ports.NodeClock;
 import io.windlass.server.config.MapTiles;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
@@ -202,6 +205,14 @@ final class NodeInfo implements NodeStatus {
     @Override
     public Future<Document> handOver() {
         return partitions.handOver().map(done -> out -> out.list("partitions", partitions.standings()));
+    }
+
+    @Override
+    public Document confirmClock() {
+        NodeClock clock = budget.config().clock();
+        clock.confirm();
+        String time = Timestamps.format(clock.epochNanos());
+        return out -> out.text("time", time);
     }
 
     @Override

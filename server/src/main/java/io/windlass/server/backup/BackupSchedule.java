@@ -44,6 +44,7 @@ final class BackupSchedule {
     private final AtomicLong failures = new AtomicLong();
     private final AtomicLong addedBytes = new AtomicLong();
     private volatile double seconds;
+    private long lastLook;
     private long nextLook;
     private volatile boolean isHurried;
     private volatile String outdated = "";
@@ -141,7 +142,9 @@ final class BackupSchedule {
             return;
         }
         inChargeSince = inChargeSince == 0 ? now : inChargeSince;
-        if (now < nextLook && !(isHurried && failuresInARow.get() == 0)) {
+        boolean isSetBack = now < lastLook;
+        lastLook = now;
+        if (now < nextLook && !isSetBack && !(isHurried && failuresInARow.get() == 0)) {
             return;
         }
         isHurried = false;
@@ -176,7 +179,7 @@ final class BackupSchedule {
         }
         // The last leader may still be at it.
         Optional<Lease> taken =
-                Lease.take(repository.store(), Lease.Work.BACKUP, EnumSet.allOf(Lease.Work.class), clock);
+                Lease.take(repository.store(), Lease.Work.BACKUP, EnumSet.allOf(Lease.Work.class), Lease.SYSTEM_CLOCK);
         if (taken.isEmpty()) {
             return now + BACKOFF.firstMillis();
         }
@@ -203,7 +206,7 @@ final class BackupSchedule {
             if (keep > 0) {
                 repository.prune(made.id(), keep + early);
             }
-            repository.sweep(clock);
+            repository.sweep(Lease.SYSTEM_CLOCK);
         } catch (IOException e) {
             failed("old backups could not be deleted", e);
         }

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * that.
  */
 final class Lease implements Closeable {
+    /** The system's clock: unlike the node's, it has gone on when a suspended machine wakes. */
+    static final LongSupplier SYSTEM_CLOCK = System::currentTimeMillis;
+
     private static final String FOLDER = "locks";
     private static final long RENEWAL_MILLIS = 15_000;
     private static final long VALID_MILLIS = 90_000;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,13 +31,14 @@ final class LogShipper {
     private final BackupSchedule.Sources sources;
     private final BooleanSupplier isInCharge;
     private final Consumer<String> onOutdated;
+    private final LongSupplier clock;
     private Optional<BackupSource> source = Optional.empty();
     private Optional<Shipment> shipment = Optional.empty();
     private List<String> backups = List.of();
     private long openedMillis;
 
     /** The time up to which the repository is known to have the group; at first the start of this node. */
-    private volatile long shippedMillis = System.currentTimeMillis();
+    private volatile long shippedMillis;
 
     private volatile boolean isShipping;
 
@@ -46,12 +48,15 @@ final class LogShipper {
             StoreConfig config,
             BackupSchedule.Sources sources,
             BooleanSupplier isInCharge,
-            Consumer<String> onOutdated) {
+            Consumer<String> onOutdated,
+            LongSupplier clock) {
         this.group = group;
         this.config = config;
         this.sources = sources;
         this.isInCharge = isInCharge;
         this.onOutdated = onOutdated;
+        this.clock = clock;
+        this.shippedMillis = clock.getAsLong();
     }
 
     static void register(List<LogShipper> all, MeterRegistry registry) {
@@ -66,7 +71,7 @@ final class LogShipper {
     }
 
     private double lagSeconds() {
-        return isShipping ? (System.currentTimeMillis() - shippedMillis) / 1e3 : 0;
+        return isShipping ? (clock.getAsLong() - shippedMillis) / 1e3 : 0;
     }
 
     /** Makes one round. */
@@ -79,7 +84,7 @@ final class LogShipper {
         }
         try {
             String place = config.schedule().orElseThrow().place();
-            ship(new Repository(config.stores().at(place)), System.currentTimeMillis());
+            ship(new Repository(config.stores().at(place)), clock.getAsLong());
         } catch (IOException | RuntimeException e) {
             LOG.error("the log of {} was not shipped, and is tried again: {}", group.groupName(), Backup.words(e));
             close();
@@ -89,7 +94,10 @@ final class LogShipper {
     private void ship(Repository repository, long now) throws IOException {
         List<String> ids = repository.ids();
         boolean needsBase = shipment.isEmpty() || !ids.equals(backups);
-        if (needsBase || source.isEmpty() || source.get().lacksPartitions() || now - openedMillis > RENEWAL_MILLIS) {
+        if (needsBase
+                || source.isEmpty()
+                || source.get().lacksPartitions()
+                || Math.abs(now - openedMillis) > RENEWAL_MILLIS) {
             close();
             source = Optional.of(sources.open());
             openedMillis = now;

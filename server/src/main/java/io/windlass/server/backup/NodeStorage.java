@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -65,10 +66,10 @@ public final class NodeStorage {
                 others -> new PeerFiles(others.calls(PeerLink.FILES), others.others(), files, disk.waiting()));
         this.mover = new ArchiveMover(config, disk);
         BackupSchedule.Sources sources = () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls));
-        this.schedule =
-                new BackupSchedule(store.schedule(), store.stores(), sources, isInCharge, System::currentTimeMillis);
+        LongSupplier clock = () -> TimeUnit.NANOSECONDS.toMillis(config.clock().epochNanos());
+        this.schedule = new BackupSchedule(store.schedule(), store.stores(), sources, isInCharge, clock);
         this.shippers = Stream.of(GroupKind.values())
-                .map(group -> new LogShipper(group, store, () -> source(group), isInCharge, schedule::replace))
+                .map(group -> new LogShipper(group, store, () -> source(group), isInCharge, schedule::replace, clock))
                 .toList();
     }
 

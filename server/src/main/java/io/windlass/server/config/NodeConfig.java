@@ -13,6 +13,7 @@ import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.placement.ClusterMemory;
 import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.ports.NodeClock;
 import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
@@ -50,7 +51,7 @@ import java.util.function.Supplier;
  * @param memory the division of the heap
  * @param store the object store of the archive, and scheduled backups
  * @param tiles where the console's maps get streets, if they do
- * @param clock the time of events, requests and locations; credentials and samples use the system's time
+ * @param clock the time of what the node logs and deletes
  */
 public record NodeConfig(
         PeerConfig peers,
@@ -77,7 +78,7 @@ public record NodeConfig(
         MemoryBudget memory,
         StoreConfig store,
         Optional<MapTiles> tiles,
-        Clock clock) {
+        NodeClock clock) {
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
     private static final int IDS_SEALED_MAX = 1 << 26;
@@ -86,7 +87,7 @@ public record NodeConfig(
         return of(given, counts, new SystemClock());
     }
 
-    public static NodeConfig of(Settings given, GroupCounts counts, Clock clock) throws IOException {
+    public static NodeConfig of(Settings given, GroupCounts counts, Clock system) throws IOException {
         Settings settings = counts.isDrill() ? given.isolated() : given;
         Systems systems = Systems.of(settings);
         Groups groups = Groups.of(settings, counts, systems);
@@ -135,7 +136,7 @@ public record NodeConfig(
                 memory,
                 StoreConfig.of(settings, System.getenv()),
                 MapTiles.of(settings),
-                clock);
+                new NodeClock(system));
     }
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {

@@ -76,15 +76,10 @@ public final class DataGuard {
     }
 
     /** Call before starting the partitions and the peer connections. */
-    public Future<Void> begin(int segmentBytes) {
+    public Future<Void> begin(int segmentBytes, long nowNanos) {
         return vertx.executeBlocking(() -> {
                     DataFolders.makePrivate(disk.root());
-                    Restore.begin(
-                            disk,
-                            entropy,
-                            node,
-                            segmentBytes,
-                            TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+                    Restore.begin(disk, entropy, node, segmentBytes, nowNanos);
                     isRestoring = Restore.isUnderWay(disk);
                     StoredName stored = StoredName.of(disk);
                     stored.check(node, peers.isPresent());

@@ -89,6 +89,7 @@ public record Replicas(
                 new PartitionMeters(registry, number, partition.settings().features());
         PartitionSettings settings = config.replica(partition.settings(), placement, room);
         PartMemory memory = settings.limits().budget().tables().orElseThrow();
+        meters.watchTime(config.clock());
         meters.watchSpace(() -> memory.free(room.get().elsewhere(number)));
         meters.watchUtilization(memory::utilization, disk.budget()::usedShare);
         return new HostedPartition(

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.search.Search;
 import io.windlass.edge.listener.AnswerTimes;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PublishingFeature;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.MessageType;
 import java.time.Duration;
 import java.util.HashMap;
@@ -175,6 +176,13 @@ public final class PartitionMeters {
         newestNanos = timeNanos;
     }
 
+    /** Compares the time of the log with {@code clock}. */
+    public void watchTime(Clock clock) {
+        gauge("windlass_log_ahead_seconds", () -> Math.max(0, newestNanos - clock.epochNanos()) / 1e9)
+                .description("How far the time of the newest event is ahead of this node's clock")
+                .register(registry);
+    }
+
     void damagedFiles(int count) {
         damagedFiles = count;
     }
@@ -194,9 +202,7 @@ public final class PartitionMeters {
         gauge("windlass_position", standing, ReplicaStatus::sequence)
                 .description("Sequence of the newest committed event")
                 .register(registry);
-        gauge("windlass_log_ahead_seconds", () -> Math.max(0, newestNanos / 1e9 - System.currentTimeMillis() / 1e3))
-                .description("How far the time of the newest event is ahead of this node's clock")
-                .register(registry);
+
         gauge("windlass_term", standing, ReplicaStatus::term)
                 .description("Current Raft term")
                 .register(registry);

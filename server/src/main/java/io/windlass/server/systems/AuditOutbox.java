@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.NavigableSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,7 +90,7 @@ final class AuditOutbox implements AuditTrail {
         }
         var action =
                 new AuditedAction(caller.tenant(), caller.keyId().isEmpty() ? "jwt" : caller.keyId(), text, status);
-        long millis = System.currentTimeMillis();
+        long millis = TimeUnit.NANOSECONDS.toMillis(service.timeNanos());
         Future<Void> logged = submit(action);
         patiently(logged)
                 .recover(late -> patiently(keep(action, millis, logged)))

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -99,7 +100,8 @@ public final class NodeMetrics {
                         FileLimit.scrapeTargets(FileLimit.max()),
                         config.memory().data(MemoryPart.SERIES),
                         config.memory().pool(MemoryPart.QUERIES),
-                        hasDiskRoom),
+                        hasDiskRoom,
+                        () -> TimeUnit.NANOSECONDS.toMillis(config.clock().ageNanos())),
                 new Metrics.Goals(nodes, config.metrics().forward(), out.egress()),
                 out.retentionLog(entries, () -> isEarly),
                 config.access().isLegacy());

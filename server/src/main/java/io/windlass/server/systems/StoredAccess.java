@@ -9,6 +9,7 @@ import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.UserTable;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -63,6 +64,11 @@ final class StoredAccess implements KeyLog {
     @Override
     public String cluster() {
         return cluster.get();
+    }
+
+    @Override
+    public long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(Math.max(service.timeNanos(), service.systemNanos()));
     }
 
     @Override

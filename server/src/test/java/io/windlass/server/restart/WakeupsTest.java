@@ -90,6 +90,22 @@ class WakeupsTest {
     }
 
     @Test
+    void aLogThatIsAheadRunsAtHalfSpeedUntilTheClockHasCaughtUp() {
+        time.skip(Duration.ofSeconds(20));
+        machine.open("alice", "customer");
+        time.skip(Duration.ofSeconds(-20));
+        long timeout = machine.partition().timeNanos() + Duration.ofSeconds(5).toNanos();
+        lead(WalletFeature.class, deadlines -> deadlines.isDue(timeout));
+
+        assertEquals(1, runsIn(9));
+        assertEquals(1, runsIn(2));
+
+        runsIn(30);
+        machine.open("bob", "customer");
+        assertEquals(time.epochNanos(), machine.partition().committed().timeNanos(), 1e8);
+    }
+
+    @Test
     void workThatGoesOnGetsOneTurnInEachPeriodAndOnlyOnTheLeader() {
         lead(WalletFeature.class, Deadlines::again);
         assertEquals(40, runsIn(10));

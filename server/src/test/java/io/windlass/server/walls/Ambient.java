@@ -29,6 +29,12 @@ final class Ambient {
         };
     }
 
+    /** The date of the machine; monotonic time is none. */
+    static boolean isSystemTime(AccessTarget target) {
+        return (isClock(target) && !target.getName().equals("nanoTime"))
+                || (isConstructor(target) && target.getOwner().getSimpleName().equals("SystemClock"));
+    }
+
     static boolean isChance(AccessTarget target) {
         String owner = target.getOwner().getFullName();
         String name = target.getName();

@@ -21,6 +21,34 @@ final class Determinism {
     private static final Set<String> THREADS =
             Set.of("java.lang.Thread", "java.lang.ThreadLocal", "java.lang.InheritableThreadLocal", "java.util.Timer");
 
+    /** What goes by the system's time, since other machines compare it with theirs. */
+    private static final List<String> ON_THE_SYSTEMS_TIME = List.of(
+            // The node's clock, and its comparison with those of peers.
+            "edge.node.hosting.SystemClock",
+            "server.config.NodeConfig",
+            "edge.cluster.ClockSkewLog",
+            // Credentials, headers and locks.
+            "edge.access",
+            "edge.node.outbound.NodeUserRoutes",
+            "edge.node.outbound.RetryAfter",
+            "server.backup.Lease",
+            // Samples, and the alerts on them; the store is lent the time by which it deletes.
+            "metrics.Metrics",
+            "metrics.NodePushes",
+            "metrics.alerting",
+            "metrics.api",
+            "metrics.forward",
+            "metrics.promql",
+            // Programs that are no node.
+            "client",
+            "perf",
+            "server.admin",
+            "server.backup.Backup",
+            "server.backup.BackupRun",
+            "server.backup.RevocationSources",
+            "server.imports",
+            "server.replay");
+
     private final String root;
     private final Predicate<JavaClass> rules;
     private final Predicate<JavaClass> raft;
@@ -36,6 +64,11 @@ final class Determinism {
     List<Wall> walls() {
         return List.of(
                 uses("no clock", "the Moment that decide is given", Ambient::isClock),
+                Wall.againstUsing(
+                        "a node has one clock",
+                        "the Clock of NodeConfig, or Published.timeNanos",
+                        rules.or(this::isOnTheSystemsTime).negate(),
+                        Ambient::isSystemTime),
                 Wall.againstUsing(
                         "no chance",
                         "ids and numbers from the command or frame",
@@ -76,6 +109,11 @@ final class Determinism {
 
     private Wall names(String name, String instead, Predicate<String> forbidden) {
         return Wall.againstNaming(name, instead, rules, forbidden);
+    }
+
+    private boolean isOnTheSystemsTime(JavaClass type) {
+        String name = type.getName().replace('$', '.');
+        return ON_THE_SYSTEMS_TIME.stream().anyMatch(place -> Code.isWithin(name, root + "." + place));
     }
 
     private static boolean isConcurrency(String name) {

@@ -95,9 +95,15 @@ public final class Metrics {
      * @param series the memory for series
      * @param queries the memory for queries
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
+     * @param ageMillis the time that deletion by age goes by
      */
     public record Budgets(
-            int seriesMax, int targetsMax, PartMemory series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
+            int seriesMax,
+            int targetsMax,
+            PartMemory series,
+            MemoryPool queries,
+            BooleanSupplier hasDiskRoom,
+            LongSupplier ageMillis) {}
 
     /** The other nodes and the other store, and the way to that store and to the targets of scrapes. */
     public record Goals(ClusterPeers nodes, ForwardSettings forward, EgressSettings egress) {}
@@ -122,7 +128,11 @@ public final class Metrics {
         this.write = new RemoteWrite(stores, metadata);
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
         this.retention = new SharedRetention(log, stores, () -> nodes.isLeading() && holding.hasAll());
-        this.run = new StoreRun(vertx, stores, retention::follow);
+        this.run = new StoreRun(
+                vertx,
+                stores,
+                retention::follow,
+                () -> Math.min(clock.getAsLong(), budgets.ageMillis().getAsLong()));
         this.copies = new ReplicationWorker(vertx, holding, stores, clock);
         this.forwarding = new SampleForwarding(vertx, goals.forward(), goals.egress(), stores, clock);
         this.outside = forwarding.outside();

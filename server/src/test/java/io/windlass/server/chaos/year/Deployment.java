@@ -78,7 +78,7 @@ final class Deployment implements AutoCloseable {
         return members.stream().map(node -> cluster.client(node, key).plain()).toList();
     }
 
-    /** Moves the clock, and waits until every running node has the new time. */
+    /** Moves the clock, and confirms the new time on every running node. */
     void advanceTo(Instant time) throws IOException {
         clock.set(time);
         for (int node : running.keySet()) {
@@ -87,6 +87,11 @@ final class Deployment implements AutoCloseable {
             Await.untilAsserted(() -> {
                 Got now = operator.get("/api/v1/query?query=time()");
                 assertTrue(now.json().at("/data/result/0").asLong() >= time.getEpochSecond(), now::body);
+            });
+            // The release has no such route, and takes each step.
+            Await.untilAsserted(() -> {
+                Got confirmed = operator.post("/v1/cluster/clock", "");
+                assertTrue(Set.of(200, 404).contains(confirmed.status()), confirmed::body);
             });
         }
     }

@@ -72,8 +72,11 @@ class HarnessIT {
 
             clock.set(clock.now().plus(Duration.ofDays(1)));
 
-            Await.untilAsserted(() -> assertEquals(
-                    "EXPIRED", http.get("/v1/holds/h?from_account=bank").at("/status")));
+            Await.untilAsserted(() -> {
+                http.post("/v1/cluster/clock", "").expect(200);
+                assertEquals(
+                        "EXPIRED", http.get("/v1/holds/h?from_account=bank").at("/status"));
+            });
         }
     }
 }

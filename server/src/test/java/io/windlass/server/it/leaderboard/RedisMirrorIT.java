@@ -81,6 +81,7 @@ class RedisMirrorIT {
             }
         }
         try (RunningServer node = launch.asProcess().startReady()) {
+            node.client().post("/v1/cluster/clock", "").expect(200);
             Await.untilAsserted(() -> {
                 reportMany(node.client(), "/v1/leaderboards/go");
                 node.client().get(BOARD + "/users/u0/history?season=1").has("/truncated", "true");

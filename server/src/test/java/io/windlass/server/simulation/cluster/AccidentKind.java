@@ -28,7 +28,7 @@ enum AccidentKind {
     LEADER_ALONE,
     /** The connections of a node break and reconnect at once. */
     BREAK,
-    /** A machine's clock is set to another date. */
+    /** The clock of one machine, or that of each, is set to another date. */
     CLOCK_JUMP,
     /** A write fails. */
     WRITE_ERROR,

@@ -262,7 +262,10 @@ final class Accidents {
 
     private void jump(NodeUnderTest node) {
         long nanos = chance.nanos(JUMP_NANOS_MAX);
-        node.clock().jump(chance.percent(50) ? nanos : -nanos);
+        long step = chance.percent(50) ? nanos : -nanos;
+        List<NodeUnderTest> struck = nanos % 3 == 0 ? cluster.nodes() : List.of(node);
+        note("the clocks of " + struck.size() + " step by " + step / Scheduler.MILLI + " ms");
+        struck.forEach(one -> one.clock().jump(step));
     }
 
     private void beforeStep(NodeUnderTest node) {

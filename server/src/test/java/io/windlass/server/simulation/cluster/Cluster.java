@@ -12,6 +12,7 @@ import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.Neighbours;
 import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Scheduler;
+import io.windlass.server.simulation.harness.SimulatedClock;
 import io.windlass.server.simulation.harness.Trace;
 import io.windlass.server.simulation.harness.Up;
 import io.windlass.server.simulation.wallet.Ledger;
@@ -49,6 +50,8 @@ final class Cluster implements Caller.Site {
             nodes.add(node);
             network.add(node);
         }
+        List<SimulatedClock> clocks = nodes.stream().map(NodeUnderTest::clock).toList();
+        clocks.forEach(clock -> clock.join(clocks));
     }
 
     /** Gives the nodes a placement; call before they boot. */

@@ -97,6 +97,7 @@ final class ClusterSimulation {
                 settleOrRebuild(accidents.victim());
             }
             answers.end();
+            checkTimes();
         } catch (IOException | RuntimeException | Error e) {
             failure = Optional.of(new Result.Circumstances(drawn, accidents.happened(), trace)
                     .report("--seed " + seed + (hasRollback ? " rollbacks" : " --nodes " + size()), e));
@@ -127,6 +128,16 @@ final class ClusterSimulation {
         while (scheduler.now() < each.faultNanos()) {
             scheduler.step();
         }
+    }
+
+    private void checkTimes() {
+        long trusted = cluster.nodes().stream()
+                .mapToLong(node -> node.clock().trustedNanos())
+                .max()
+                .orElseThrow();
+        Violation.unless(
+                ledgers.stream().allMatch(ledger -> ledger.lastTime() <= trusted),
+                "a log has a time that only a minority of the clocks had");
     }
 
     /** The faults have ended, so every client must get its answers. */

@@ -114,7 +114,7 @@ final class Operator {
                 cluster.nodes().stream().map(NodeUnderTest::clock).toList();
         long latest =
                 clocks.stream().mapToLong(SimulatedClock::epochNanos).max().orElseThrow();
-        clocks.forEach(clock -> clock.jump(latest - clock.epochNanos()));
+        clocks.forEach(clock -> clock.set(latest - clock.epochNanos()));
     }
 
     /** The work that is left; empty when every replica is on its target and nowhere else. */

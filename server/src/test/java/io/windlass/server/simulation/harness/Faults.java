@@ -142,7 +142,13 @@ public final class Faults {
 
     private void jump() {
         long nanos = chance.nanos(JUMP_NANOS_MAX);
-        node.clock().jump(chance.percent(50) ? nanos : -nanos);
+        long step = chance.percent(50) ? nanos : -nanos;
+        // A single node takes a step at its next start, unless an operator confirms it.
+        if (nanos % 2 == 0) {
+            node.clock().set(step);
+        } else {
+            node.clock().jump(step);
+        }
     }
 
     private void beforeStep(String what) {

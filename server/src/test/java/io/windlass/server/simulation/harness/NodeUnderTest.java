@@ -190,6 +190,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
             return;
         }
         boots++;
+        clock.boot();
         trace.add("boot " + boots);
         disk.restart();
         loops.clear();
@@ -242,14 +243,15 @@ public final class NodeUnderTest implements Service, Caller.Site {
             lives.get(i).begin(partitions.get(i), begun::ready);
             lives.get(i).stirred(guests);
             if (lives.size() > 1 || lending.hasOrders()) {
-                new Couriers(lives.get(i), features, alone ? lives : deciders, lending).begin(clock);
+                new Couriers(lives.get(i), features, alone ? lives : deciders, lending).begin(clock.ofProcess());
             }
         }
         onBoot.accept(begun);
     }
 
     private PartitionPorts ports(Disk lent, int link, BooleanSupplier isAlive) {
-        return new PartitionPorts(lent, clock, chance, loop(isAlive), raftLoop, loop(isAlive), neighbours.link(link));
+        return new PartitionPorts(
+                lent, clock.ofProcess(), chance, loop(isAlive), raftLoop, loop(isAlive), neighbours.link(link));
     }
 
     private Life life(Witness witness, PartitionPorts world, RaftSettings raft) {
@@ -358,7 +360,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
             Life life = life(witness, world, raft);
             life.begin(partition(life, features, world, raft), () -> {});
             life.stirred(guests);
-            new Couriers(life, features, neighbours.deciders(), lending).begin(clock);
+            new Couriers(life, features, neighbours.deciders(), lending).begin(clock.ofProcess());
             return life;
         }
 

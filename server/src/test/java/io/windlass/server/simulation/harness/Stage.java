@@ -17,7 +17,10 @@ public interface Stage {
 
     /** The time of the clock that is furthest ahead. */
     default long epochNanos() {
-        return clocks().stream().mapToLong(SimulatedClock::epochNanos).max().orElseThrow();
+        return clocks().stream()
+                .mapToLong(clock -> clock.ofProcess().epochNanos())
+                .max()
+                .orElseThrow();
     }
 
     /** Starts the nodes. */

@@ -78,7 +78,7 @@ final class FrontDeskSimulation {
         }
         node.recover();
         guests.removeIf(guest -> guest.id.isEmpty());
-        node.clocks().forEach(clock -> clock.jump(PaymentSimulation.JUMP_NANOS));
+        node.clocks().forEach(clock -> clock.set(PaymentSimulation.JUMP_NANOS));
         // Refunds and look-ups are still on their way, so the books must agree twice in a row.
         for (int audits = 1, sound = 0; sound < 2; audits++) {
             List<String> faults = audit();

@@ -95,7 +95,7 @@ public final class PaymentSimulation {
         }
         booking.recover();
         // Look-ups wait for their time, which a clock that was set back would reach hours later.
-        booking.clocks().forEach(clock -> clock.jump(JUMP_NANOS));
+        booking.clocks().forEach(clock -> clock.set(JUMP_NANOS));
         audit.endPayments();
         booking.awaitCalls("a payment has no end");
         audit.compare(booking.epochNanos());

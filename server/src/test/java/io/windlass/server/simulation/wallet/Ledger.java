@@ -258,4 +258,9 @@ public final class Ledger {
         facts.forEach(fact -> hashes.add(fact.hash()));
         return new Frame(proposal.firstSequence(), proposal.timeNanos(), hashes);
     }
+
+    /** The time of the newest frame. */
+    public long lastTime() {
+        return lastTime;
+    }
 }

@@ -9,7 +9,7 @@ public final class Caller {
     private final Principal principal;
     private final Quota quota;
     private final AllowedPaths reach;
-    private final AuditTrail trail;
+    private final KeyLog log;
     private volatile Lease lease;
 
     /**
@@ -21,11 +21,11 @@ public final class Caller {
      */
     record Lease(String token, long expiresAtMillis, BooleanSupplier isInForce, KeyLog source) {}
 
-    Caller(Principal principal, Quota quota, AllowedPaths reach, AuditTrail trail, Lease lease) {
+    Caller(Principal principal, Quota quota, AllowedPaths reach, KeyLog log, Lease lease) {
         this.principal = principal;
         this.quota = quota;
         this.reach = reach;
-        this.trail = trail;
+        this.log = log;
         this.lease = lease;
     }
 
@@ -35,7 +35,7 @@ public final class Caller {
                 Principal.unrestricted(Principal.Kind.NODE, tenant),
                 Quota.UNLIMITED,
                 AllowedPaths.ANYWHERE,
-                AuditTrail.NONE,
+                KeyLog.NONE,
                 new Lease("", Principal.NEVER, () -> true, KeyLog.NONE));
     }
 
@@ -79,7 +79,7 @@ public final class Caller {
     /** Whether this node knows of no end of its credentials. */
     public boolean isInForce() {
         Lease now = lease;
-        return (now.expiresAtMillis == Principal.NEVER || System.currentTimeMillis() < now.expiresAtMillis)
+        return (now.expiresAtMillis == Principal.NEVER || log.nowMillis() < now.expiresAtMillis)
                 && now.isInForce.getAsBoolean();
     }
 
@@ -121,7 +121,7 @@ public final class Caller {
     public void record(String action, int status, Runnable then) {
         boolean wasExecuted = status != 429 && status != 503;
         if (wasExecuted && (principal.kind() == Principal.Kind.KEY || principal.kind() == Principal.Kind.TOKEN)) {
-            trail.record(principal, action, status, then);
+            log.record(principal, action, status, then);
         } else {
             then.run();
         }

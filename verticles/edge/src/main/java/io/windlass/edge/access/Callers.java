@@ -122,7 +122,7 @@ public final class Callers {
         String token = credentials.token().or(credentials::secret).orElse("");
         return provider.filter(any -> PageToken.keyId(token).isEmpty())
                 .flatMap(one -> one.verify(token, this::nowMillis)
-                        .filter(jwt -> jwt.user().expiresAtMillis() > System.currentTimeMillis())
+                        .filter(jwt -> jwt.user().expiresAtMillis() > log.nowMillis())
                         .map(any -> "the user has signed out: get a JWT with a later iat")
                         .or(() -> one.refusal(token)))
                 .orElse("the token expired, its key has ended, its user has signed out, or this cluster does not trust"
@@ -226,6 +226,6 @@ public final class Callers {
 
     /** Whether {@code operator}, who has the scope {@code operate}, may run the cluster. */
     public boolean mayRunCluster(Principal operator) {
-        return operator.isOwner() || isLegacy || (log.ring().isPresent() && !keys.hasOwner(System.currentTimeMillis()));
+        return operator.isOwner() || isLegacy || (log.ring().isPresent() && !keys.hasOwner(log.nowMillis()));
     }
 }

@@ -56,6 +56,11 @@ public interface KeyLog extends AuditTrail {
         return "";
     }
 
+    /** The time by which credentials end, since 1970: the later of the node's and the system's. */
+    default long nowMillis() {
+        return System.currentTimeMillis();
+    }
+
     /** The committed records of end users. */
     default UserTable users() {
         return UserTable.EMPTY;

@@ -66,11 +66,9 @@ final class ClockSkewLog {
     private static String complaint(String node, long aheadNanos) {
         return String.format(
                 Locale.ROOT,
-                "the clock of node %s is %.1f s %s those of most nodes: node %s leads no partition"
-                        + " until it is right. Let NTP set it (timedatectl set-ntp true)",
+                "the clock of node %s is %.1f s %s those of most nodes: let NTP set it (timedatectl set-ntp true)",
                 node,
                 Math.abs(aheadNanos) / NANOS_PER_SECOND,
-                aheadNanos > 0 ? "ahead of" : "behind",
-                node);
+                aheadNanos > 0 ? "ahead of" : "behind");
     }
 }

@@ -41,8 +41,8 @@ final class Outgoing implements PeerSocket.End {
         /** Called when the handshake has succeeded. */
         void greeted(Outgoing connection);
 
-        /** Reports that the peer's wall clock is {@code nanos} ahead of this node's. */
-        void clockAhead(long nanos);
+        /** Reports the present time of the peer's system. */
+        void clockShows(long epochNanos);
 
         /** Called after the connection has closed and all pending calls have failed. */
         void lost(String why);
@@ -160,7 +160,7 @@ final class Outgoing implements PeerSocket.End {
         meters.returned(roundTripNanos);
         // 0.1.0 sends no time. It is refused for its hello, with advice, and not as a bug here.
         if (time.remaining() > 0 && roundTripNanos < TIME_NANOS_MAX) {
-            owner.clockAhead(time.u64() + roundTripNanos / 2 - ClockSkewLog.nowNanos());
+            owner.clockShows(time.u64() + roundTripNanos / 2);
         }
     }
 }

@@ -34,7 +34,10 @@ final class Peer implements Outgoing.Owner {
     private volatile int format;
     private volatile Optional<Address> broker = Optional.empty();
     private volatile String data = "";
-    private volatile Optional<Long> aheadNanos = Optional.empty();
+
+    /** The peer's time less this node's monotonic one, so that it stays true when this system's clock steps. */
+    private volatile Optional<Long> originNanos = Optional.empty();
+
     private String lastError = "";
     private int failures;
     private long timer = -1;
@@ -114,7 +117,7 @@ final class Peer implements Outgoing.Owner {
 
     /** By how much its clock is ahead of this node's; empty while there is no connection. */
     Optional<Long> aheadNanos() {
-        return aheadNanos;
+        return originNanos.map(origin -> origin + System.nanoTime() - ClockSkewLog.nowNanos());
     }
 
     /** Handles the peer's hello. The peer is up, so a pending reconnect skips its backoff. */
@@ -141,14 +144,14 @@ final class Peer implements Outgoing.Owner {
     }
 
     @Override
-    public void clockAhead(long nanos) {
-        aheadNanos = Optional.of(nanos);
+    public void clockShows(long epochNanos) {
+        originNanos = Optional.of(epochNanos - System.nanoTime());
     }
 
     @Override
     public void lost(String why) {
         greeted = Optional.empty();
-        aheadNanos = Optional.empty();
+        originNanos = Optional.empty();
         opened = Optional.empty();
         if (client.isEmpty()) {
             return;

@@ -171,6 +171,13 @@ public final class PeerNetwork implements PeerCalls {
         return ClockSkewLog.offsets(node, peers);
     }
 
+    /** How far the system's clock of each connected peer is ahead of that of this node. */
+    public List<Long> clocksAhead() {
+        return peers.values().stream()
+                .flatMap(peer -> peer.aheadNanos().stream())
+                .toList();
+    }
+
     /** Tells the peers where Kafka's clients reach this node. Call before the start. */
     public void advertise(Address broker) {
         data.broker(broker);

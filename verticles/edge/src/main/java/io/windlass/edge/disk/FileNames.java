@@ -33,6 +33,10 @@ final class FileNames {
         return root.resolve(MARK + "ballast");
     }
 
+    static Path clock(Path root) {
+        return root.resolve(MARK + "clock");
+    }
+
     /** The directory in which a restore gathers its files. */
     static Path restore(Path root) {
         return root.resolve(MARK + "restore");

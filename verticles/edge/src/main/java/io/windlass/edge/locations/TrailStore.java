@@ -141,7 +141,7 @@ public final class TrailStore implements Trails {
 
     private void expire() {
         run(() -> {
-            files.expire(clock.epochNanos());
+            files.expire(clock.ageNanos());
             return null;
         });
     }

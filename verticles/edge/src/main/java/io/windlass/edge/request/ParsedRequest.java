@@ -60,6 +60,11 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
     }
 
     @Override
+    public long systemNanos() {
+        return published.systemNanos();
+    }
+
+    @Override
     public <T> T get(Field<T> field) {
         return find(field).orElseThrow(() -> new Invariant(field.name() + " is read as if it were required"));
     }

@@ -39,29 +39,28 @@ class ClockSkewLogTest {
 
     @Test
     void aWrongClockIsLoggedOnceUntilItIsRightAgain() {
-        b.clockAhead(2 * SECOND);
-        c.clockAhead(0);
+        b.clockShows(ClockSkewLog.nowNanos() + 2 * SECOND);
+        c.clockShows(ClockSkewLog.nowNanos());
         turn(100);
         assertEquals(
-                List.of("the clock of node b is 2.0 s ahead of those of most nodes: node b leads no"
-                        + " partition until it is right. Let NTP set it (timedatectl"
-                        + " set-ntp true)"),
+                List.of("the clock of node b is 2.0 s ahead of those of most nodes: let NTP set it"
+                        + " (timedatectl set-ntp true)"),
                 lines());
-        b.clockAhead(0);
+        b.clockShows(ClockSkewLog.nowNanos());
         turn(100);
         assertEquals("the clock of node b is in sync again", lines().get(1));
         // a clock that is wrong for a moment is no news
-        b.clockAhead(2 * SECOND);
+        b.clockShows(ClockSkewLog.nowNanos() + 2 * SECOND);
         turn(10);
-        b.clockAhead(0);
+        b.clockShows(ClockSkewLog.nowNanos());
         turn(100);
         assertEquals(2, lines().size());
     }
 
     @Test
     void aNodeNamesItselfIfItsOwnClockIsWrong() {
-        b.clockAhead(2 * SECOND);
-        c.clockAhead(2 * SECOND);
+        b.clockShows(ClockSkewLog.nowNanos() + 2 * SECOND);
+        c.clockShows(ClockSkewLog.nowNanos() + 2 * SECOND);
         turn(100);
         assertEquals(
                 "the clock of node a is 2.0 s behind those of most nodes",

@@ -23,7 +23,8 @@ record FriendsTimers(LiveRules rules) {
         committed.due(deadlines, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
         committed.dueOnOneSide(deadlines, DUE_MAX).forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
         committed.deletedAfter(0, DUE_MAX).stream()
-                .filter(user -> deadlines.delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
+                .filter(user ->
+                        deadlines.byAge().delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
                 .forEach(user -> due.add(new UserDeletion.ForgetDeletion(user.id(), user.sequence())));
         committed
                 .oldInvitations

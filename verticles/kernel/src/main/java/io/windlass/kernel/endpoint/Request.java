@@ -19,6 +19,11 @@ public interface Request extends SharedTable.Source {
      */
     long timeNanos();
 
+    /** The system's time, by which signatures and tokens are dated. */
+    default long systemNanos() {
+        return timeNanos();
+    }
+
     /** The value of a required field, or of an optional one with a default. */
     <T> T get(Field<T> field);
 

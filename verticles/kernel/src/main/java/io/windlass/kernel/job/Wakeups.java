@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
 public final class Wakeups {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Deadlines are times of the wall clock, which can jump. */
+    /** Deadlines are times of the log, which can jump. */
     private static final long CLOCK_CHECK_NANOS = 1_000_000_000L;
 
     private final Loop loop;
@@ -88,6 +88,10 @@ public final class Wakeups {
         }
     }
 
+    private Deadlines.Readings readings() {
+        return new Deadlines.Readings(clock.epochNanos(), clock.ageNanos(), clock.systemNanos());
+    }
+
     private void fire(long atNanos) {
         if (atNanos != timerNanos) {
             return;
@@ -133,7 +137,7 @@ public final class Wakeups {
 
         void wakeAt(long epochNanos) {
             if (epochNanos < deadlineNanos) {
-                long now = clock.epochNanos();
+                long now = led.map(Partition::timeNanos).orElse(0L);
                 // A due task stays due when the clock is set back.
                 deadlineNanos = epochNanos <= now ? 0 : epochNanos;
                 plan(Math.max(0, deadlineNanos - now));
@@ -158,13 +162,13 @@ public final class Wakeups {
                 wakeAt(0);
                 return;
             }
-            if (now == seenVersion && deadline > clock.epochNanos()) {
+            if (now == seenVersion && deadline > partition.timeNanos()) {
                 wakeAt(deadline);
                 return;
             }
             seenVersion = now;
             try {
-                task.run(partition, () -> new Deadlines(clock.epochNanos(), this::wakeAt));
+                task.run(partition, () -> new Deadlines(partition.timeNanos(), this::wakeAt, readings()));
             } catch (RuntimeException bug) {
                 wakeAt(0);
                 throw bug;

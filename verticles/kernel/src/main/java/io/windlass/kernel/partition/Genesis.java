@@ -22,18 +22,18 @@ final class Genesis {
     }
 
     /** Tells the features that they lead, and returns their commands; {@code done} runs once those have committed. */
-    static List<WaitingCommand<?>> commands(FeatureStates hosts, Clock clock, Runnable done) {
+    static List<WaitingCommand<?>> commands(FeatureStates hosts, long timeNanos, Clock clock, Runnable done) {
         Genesis genesis = new Genesis(done);
-        hosts.all().forEach(hosted -> genesis.add(hosted, clock));
+        hosts.all().forEach(hosted -> genesis.add(hosted, timeNanos, clock));
         if (genesis.commands.isEmpty()) {
             done.run();
         }
         return List.copyOf(genesis.commands);
     }
 
-    private <S> void add(Hosted<S> hosted, Clock clock) {
+    private <S> void add(Hosted<S> hosted, long timeNanos, Clock clock) {
         if (hosted.feature() instanceof ScheduledFeature<S> scheduled) {
-            scheduled.lead(hosted.committed(), clock.epochNanos());
+            scheduled.lead(hosted.committed(), timeNanos);
         }
         for (Command<S> command : GenesisFeature.genesisOf(hosted.feature(), hosted.committed())) {
             commands.add(new WaitingCommand<>(hosted, command, this::answered, clock.monotonicNanos()));

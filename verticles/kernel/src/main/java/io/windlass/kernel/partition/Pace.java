@@ -60,6 +60,11 @@ final class Pace extends DelegatingListener {
     }
 
     @Override
+    public void synced(long bytes, long nanos) {
+        observer.synced(bytes, nanos);
+    }
+
+    @Override
     public void recorded(RecordedDigest last) {
         upkeep.expect(last);
     }

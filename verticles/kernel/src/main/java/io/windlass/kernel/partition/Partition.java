@@ -215,6 +215,11 @@ public final class Partition implements Consensus.Listener {
         return applied.end();
     }
 
+    /** The time that this leader would give a frame now. */
+    public long timeNanos() {
+        return proposals.timeNanos();
+    }
+
     /** The digest of the committed rows. */
     public long digest() {
         return tables.digest();
@@ -272,7 +277,7 @@ public final class Partition implements Consensus.Listener {
                 proposals.divide();
             }
             inbox.elsewhere(false);
-            inbox.addFirst(Genesis.commands(hosts, world.clock(), observer::ready));
+            inbox.addFirst(Genesis.commands(hosts, timeNanos(), world.clock(), observer::ready));
         });
         tick();
     }
@@ -304,11 +309,6 @@ public final class Partition implements Consensus.Listener {
         if (!enough) {
             inbox.diskFull();
         }
-    }
-
-    @Override
-    public void synced(long bytes, long nanos) {
-        observer.synced(bytes, nanos);
     }
 
     @Override

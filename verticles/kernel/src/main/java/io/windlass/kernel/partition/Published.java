@@ -20,6 +20,11 @@ public interface Published extends SharedTable.Source {
     /** The node's wall clock, in nanoseconds since 1970. */
     long timeNanos();
 
+    /** The system's time, by which signatures and tokens are dated. */
+    default long systemNanos() {
+        return timeNanos();
+    }
+
     /** The routes of the other systems. */
     default UserRoutes routes() {
         return UserRoutes.NONE;

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -232,11 +233,11 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** Writes the head to a block if it is time to, joins blocks, and deletes what is too old. */
     public void maintain() throws IOException {
-        maintain(true);
+        maintain(OptionalLong.of(clock.getAsLong()));
     }
 
-    /** The same, but leaves the blocks alone unless the retention is known to be the newest. */
-    void maintain(boolean isRetentionKnown) throws IOException {
+    /** The same, with the time by which blocks age; without one they are left alone. */
+    void maintain(OptionalLong ageMillis) throws IOException {
         Attempts attempts = new Attempts();
         synchronized (keeping) {
             catalog.sweep();
@@ -246,8 +247,8 @@ public final class SampleStore implements SampleSource, Closeable {
             attempts.attempt(() -> keeping.salvage(SampleBlock::isDamaged));
             attempts.attempt(() -> editor.resolveIfDue(clock.getAsLong()));
             long firstDay = blocks.firstDay();
-            if (isRetentionKnown) {
-                attempts.attempt(() -> keeping.maintain(retention(), clock.getAsLong(), room.hasDiskRoom()));
+            if (ageMillis.isPresent()) {
+                attempts.attempt(() -> keeping.maintain(retention(), ageMillis.getAsLong(), room.hasDiskRoom()));
             }
             attempts.attempt(blocks::countSetAside);
             long today = BlockName.dayOf(clock.getAsLong());

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
@@ -108,17 +109,16 @@ public final class SampleStores implements Closeable {
 
     /** Opens and maintains the stores of all tenants. Called by one thread at a time. */
     public void maintain() throws IOException {
-        maintain(true);
+        maintain(OptionalLong.of(clock.getAsLong()));
     }
 
     /**
-     * The same; nothing is downsampled or deleted unless the retention is known to be the newest.
-     */
-    public void maintain(boolean isRetentionKnown) throws IOException {
+     * The same, with the time by which samples age; without one nothing is downsampled or deleted. */
+    public void maintain(OptionalLong ageMillis) throws IOException {
         Attempts attempts = new Attempts();
         attempts.attempt(this::openAll);
         room.relieve();
-        attempts.attempt(() -> forEach(store -> store.maintain(isRetentionKnown)));
+        attempts.attempt(() -> forEach(store -> store.maintain(ageMillis)));
         attempts.finish();
     }
 

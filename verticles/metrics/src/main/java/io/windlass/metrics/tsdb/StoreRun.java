@@ -6,9 +6,11 @@ import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.overload.TaskLimit;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,7 @@ public final class StoreRun {
     private final Vertx vertx;
     private final SampleStores stores;
     private final Callable<Boolean> retention;
+    private final LongSupplier ageMillis;
     private final WorkerExecutor writer;
     private final WorkerExecutor keeper;
     private final TaskLimit writes = TaskLimit.ofTimer();
@@ -41,8 +44,10 @@ public final class StoreRun {
      * Prepares the tasks.
      *
      * @param retention gives the stores their newest retention; false if it cannot be known
+     * @param ageMillis the time by which samples age
      */
-    public StoreRun(Vertx vertx, SampleStores stores, Callable<Boolean> retention) {
+    public StoreRun(Vertx vertx, SampleStores stores, Callable<Boolean> retention, LongSupplier ageMillis) {
+        this.ageMillis = ageMillis;
         this.retention = retention;
         this.vertx = vertx;
         this.stores = stores;
@@ -83,7 +88,8 @@ public final class StoreRun {
                                 } catch (IOException full) {
                                     failed(full);
                                 }
-                                stores.maintain(isKnown);
+                                stores.maintain(
+                                        isKnown ? OptionalLong.of(ageMillis.getAsLong()) : OptionalLong.empty());
                                 return null;
                             },
                             false)

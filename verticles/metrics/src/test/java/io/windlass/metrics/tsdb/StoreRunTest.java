@@ -23,7 +23,7 @@ class StoreRunTest {
     /** The rest of a node's stop runs on the context that has started the store. */
     @Test
     void aStopRightAfterTheStartLeavesTheBlockingWorkOfItsContextRunning(@TempDir Path directory) {
-        StoreRun run = new StoreRun(vertx, new SampleStores(directory, 10_000, () -> 0), () -> true);
+        StoreRun run = new StoreRun(vertx, new SampleStores(directory, 10_000, () -> 0), () -> true, () -> 0);
         Context context = vertx.getOrCreateContext();
         CompletableFuture<Void> earlierWork = new CompletableFuture<>();
         context.executeBlocking(earlierWork::join);

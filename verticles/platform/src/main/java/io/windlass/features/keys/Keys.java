@@ -129,7 +129,10 @@ final class Keys {
         Head head = head();
         return new KeyRing(
                 head.changes(),
-                all().stream().map(key -> key.published(systems)).toList(),
+                all().stream()
+                        .filter(key -> !key.isRevoked())
+                        .map(key -> key.published(systems))
+                        .toList(),
                 head.secret(),
                 head.secretSinceNanos() / NANOS_PER_MILLI);
     }

@@ -42,7 +42,7 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
      * Moves the expiry of a key forward.
      *
      * @param visible the tenant whose keys the sender manages
-     * @param expiresAtNanos a time in the past stands for the time of the command
+     * @param expiresAtNanos 0 revokes the key; before format 6, so does any time that the log has passed
      */
     @Message(value = 0x0B02, format = 3)
     record ExpireKey(String keyId, long visible, long expiresAtNanos) implements KeysCommand, FreesSpace {
@@ -53,9 +53,13 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
                 return Outcome.refused(KeysRejection.KEY_NOT_FOUND);
             }
             long nanos = Math.max(expiresAtNanos, moment.timeNanos());
-            if (nanos < key.get().expiresAtNanos()) {
-                StoredKey after = key.get().with(nanos, key.get().createdAtNanos());
-                return Outcome.logged(new KeysEvent.KeyExpirySet(this, after));
+            if (expiresAtNanos < key.get().expiresAtNanos() && !key.get().isRevoked()) {
+                StoredKey after = key.get().endingBy(nanos);
+                KeysEvent set = new KeysEvent.KeyExpirySet(this, after);
+                StoredKey ended = expiresAtNanos == 0 ? after.revoked() : after.endingBy(expiresAtNanos);
+                return ended.equals(after)
+                        ? Outcome.logged(set)
+                        : Outcome.preferring(new KeysEvent.KeyEnded(this, ended), set);
             }
             return expiresAtNanos > key.get().expiresAtNanos()
                     ? Outcome.refused(KeysRejection.EXPIRY_EXTENDED)

@@ -101,7 +101,9 @@ final class KeysEndpoints {
                                 new KeysCommand.ExpireKey(
                                         expiry.key().keyId(),
                                         visible(request),
-                                        expiry.expiresAtNanos().orElse(0L)))));
+                                        expiry.expiresAtNanos()
+                                                .filter(nanos -> nanos > request.timeNanos())
+                                                .orElse(0L)))));
     }
 
     private static Endpoint<Keys> delete() {

@@ -44,6 +44,20 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
         }
     }
 
+    /** A key was revoked, or got an expiry that the time of the log has passed. */
+    @Message(value = 0x0B90, format = 6)
+    record KeyEnded(KeysCommand.ExpireKey cause, StoredKey key) implements KeysEvent {
+        @Override
+        public void evolve(Keys state, Moment moment) {
+            state.put(key);
+        }
+
+        @Override
+        public Answer answer(Keys state, Moment moment) {
+            return Answer.done(key.shown());
+        }
+    }
+
     /** A key was removed. */
     @Message(value = 0x0B83, format = 3)
     record KeyRemoved(KeysCommand.RemoveKey cause) implements KeysEvent {

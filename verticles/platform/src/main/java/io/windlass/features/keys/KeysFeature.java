@@ -129,7 +129,9 @@ public final class KeysFeature
 
     @Override
     public boolean isRevocation(Event<Keys> event) {
-        return event instanceof KeysEvent.KeyRemoved || event instanceof KeysEvent.KeyExpirySet;
+        return event instanceof KeysEvent.KeyRemoved
+                || event instanceof KeysEvent.KeyExpirySet
+                || event instanceof KeysEvent.KeyEnded;
     }
 
     @Override
@@ -139,7 +141,7 @@ public final class KeysFeature
 
     @Override
     public List<Command<Keys>> due(Keys committed, Deadlines deadlines) {
-        return committed.surplus(deadlines).stream()
+        return committed.surplus(deadlines.byAge()).stream()
                 .<Command<Keys>>map(key -> new KeysCommand.RemoveKey(key.keyId(), Keys.EVERY_TENANT))
                 .toList();
     }

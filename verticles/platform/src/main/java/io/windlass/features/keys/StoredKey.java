@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * An API key without its secret.
  *
- * @param hash of its id and secret, hexadecimal
+ * @param hash of its id and secret, hexadecimal; empty once it is revoked, so that no clock brings it back
  * @param createdBy the id of the key that made it; empty on a node without keys
  */
 record StoredKey(
@@ -70,6 +70,18 @@ record StoredKey(
 
     StoredKey with(long newExpiresAtNanos, long newCreatedAtNanos) {
         return new StoredKey(keyId, tenant, name, grants, hash, newExpiresAtNanos, createdBy, newCreatedAtNanos);
+    }
+
+    StoredKey endingBy(long nanos) {
+        return with(Math.min(nanos, expiresAtNanos), createdAtNanos);
+    }
+
+    StoredKey revoked() {
+        return new StoredKey(keyId, tenant, name, grants, "", expiresAtNanos, createdBy, createdAtNanos);
+    }
+
+    boolean isRevoked() {
+        return hash.isEmpty();
     }
 
     boolean mayBeEndedBy(Principal caller, GrantSystems systems) {

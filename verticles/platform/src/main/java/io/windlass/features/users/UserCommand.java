@@ -21,6 +21,9 @@ import java.util.Optional;
 sealed interface UserCommand extends RecordCommand<Users> {
     int RATES_MAX = 10_000;
 
+    /** No command takes this long to reach the log. */
+    long LATE_MILLIS = 60_000;
+
     /** The reason to refuse a command. */
     enum UserRejection implements Rejection {
         TOO_MANY_RATES;
@@ -63,12 +66,15 @@ sealed interface UserCommand extends RecordCommand<Users> {
         }
     }
 
-    /** Also ends the JWTs up to {@code issuedAtMillis}, which a provider with a fast clock has already issued. */
+    /** Ends the tokens up to {@code issuedAtMillis}, the latest date that a clock of the node or the provider gave. */
     @Message(value = 0x0D0D, format = 5)
     record SignOutAhead(Users.UserKey user, long issuedAtMillis) implements UserCommand, FreesSpace {
         @Override
         public Outcome<Users> decide(Users state, Moment moment) {
-            return Outcome.preferring(new UserSignedOutAhead(this), new UserSignedOut(new SignOut(user)));
+            UserSignedOutAhead ahead = new UserSignedOutAhead(this);
+            return moment.timeNanos() / Users.NANOS_PER_MILLI - issuedAtMillis > LATE_MILLIS
+                    ? Outcome.preferring(new UserSignedOutBehind(this), ahead)
+                    : Outcome.preferring(ahead, new UserSignedOut(new SignOut(user)));
         }
     }
 
@@ -77,6 +83,15 @@ sealed interface UserCommand extends RecordCommand<Users> {
         @Override
         public void evolve(Users state, Moment moment) {
             state.signOut(cause.user, Math.max(cause.issuedAtMillis, moment.timeNanos() / Users.NANOS_PER_MILLI));
+        }
+    }
+
+    /** The log is ahead, and its time would refuse the user's next JWTs. */
+    @Message(value = 0x0D90, format = 6)
+    record UserSignedOutBehind(SignOutAhead cause) implements RecordEvent<Users> {
+        @Override
+        public void evolve(Users state, Moment moment) {
+            state.signOut(cause.user, cause.issuedAtMillis);
         }
     }
 

@@ -151,12 +151,10 @@ final class UserEndpoints {
     }
 
     private static Plan<Users> endTokens(EndUser user, Request request) {
-        return change(
-                user,
-                request.routes()
-                        .issuedAheadMillis(user.tenant(), user.userId())
-                        .<UserCommand>map(millis -> new UserCommand.SignOutAhead(key(user), millis))
-                        .orElseGet(() -> new UserCommand.SignOut(key(user))));
+        long nowMillis = Math.max(request.timeNanos(), request.systemNanos()) / Users.NANOS_PER_MILLI;
+        long aheadMillis =
+                request.routes().issuedAheadMillis(user.tenant(), user.userId()).orElse(0L);
+        return change(user, new UserCommand.SignOutAhead(key(user), Math.max(nowMillis, aheadMillis)));
     }
 
     private static Plan<Users> signOut(EndUser user, Request request) {

@@ -73,7 +73,8 @@ public final class UsersFeature
                 UserCommand.UserSignedOut.class,
                 UserCommand.UserRateSet.class,
                 UserCommand.SignOutMerged.class,
-                UserCommand.UserSignedOutAhead.class);
+                UserCommand.UserSignedOutAhead.class,
+                UserCommand.UserSignedOutBehind.class);
     }
 
     @Override
@@ -88,7 +89,7 @@ public final class UsersFeature
 
     @Override
     public List<Command<Users>> due(Users committed, Deadlines deadlines) {
-        return committed.due(deadlines).stream()
+        return committed.due(deadlines.byAge()).stream()
                 .<Command<Users>>map(UserCommand.MergeSignOut::new)
                 .toList();
     }
@@ -114,7 +115,9 @@ public final class UsersFeature
 
     @Override
     public boolean isRevocation(Event<Users> event) {
-        return event instanceof UserCommand.UserSignedOut || event instanceof UserCommand.UserSignedOutAhead;
+        return event instanceof UserCommand.UserSignedOut
+                || event instanceof UserCommand.UserSignedOutAhead
+                || event instanceof UserCommand.UserSignedOutBehind;
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class WebhooksFeature
     /** Returns the commands that delete old deliveries and the remains of removed webhooks. */
     @Override
     public List<Command<Webhooks>> due(Webhooks committed, Deadlines deadlines) {
-        List<Command<Webhooks>> due = new ArrayList<>(forget(committed.index.surplus(deadlines)));
+        List<Command<Webhooks>> due = new ArrayList<>(forget(committed.index.surplus(deadlines.byAge())));
         due.addAll(forget(committed.index.orphans(committed::isRemoved)));
         List<Webhook.Id> removed = committed.forgettable();
         if (!removed.isEmpty()) {
@@ -127,7 +127,8 @@ public final class WebhooksFeature
         return committed
                 .sendable(deadlines)
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
-                        .map(webhook -> DeliveryAttempts.send(committed, delivery, webhook, deadlines.nowNanos())))
+                        .map(webhook -> DeliveryAttempts.send(
+                                committed, delivery, webhook, deadlines.clocks().systemNanos())))
                 .toList();
     }
 

@@ -79,7 +79,7 @@ final class EndedRows {
 
     private void ofGroups() {
         due.addAll(ExpireMessages.due(rows, rows.deliveries.open.lanes(), deadlines, ROWS_MAX / Deliveries.BATCH_MAX));
-        add(rows.deliveries.letters.expired(deadlines, ROWS_MAX), id -> id, ForgetLetters::new);
+        add(rows.deliveries.letters.expired(deadlines.byAge(), ROWS_MAX), id -> id, ForgetLetters::new);
         add(rows.deliveries.letters.obsolete(any -> true, ROWS_MAX), id -> id, ForgetLetters::new);
         rows.readers.progress.sample(Hashes.mix(deadlines.nowNanos()), PROGRESS_SAMPLE).stream()
                 .filter(progress -> !progress.spans().isEmpty())

@@ -113,7 +113,7 @@ interface QueueDueWork
 
     @Override
     default List<Plan<Topics>> plans(Topics committed, Deadlines deadlines) {
-        return committed.readers.byDeadline.due(deadlines, EXPIRIES_MAX, QueueDueWork::isEmpty).stream()
+        return committed.readers.byDeadline.due(deadlines.byAge(), EXPIRIES_MAX, QueueDueWork::isEmpty).stream()
                 .<Plan<Topics>>map(group -> logs -> GroupPlans.expire(
                         group.id(), new Logs(group.id().tenant(), logs, Spreading.of(false, founded(logs)))))
                 .toList();
@@ -131,22 +131,25 @@ interface QueueDueWork
     @Override
     default List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, Deadlines deadlines) {
         List<LoggedEvents.Maker<Topics>> trims = new ArrayList<>();
-        for (TopicPartition partition : committed.lanesByDueTime.due(deadlines, DUE_MAX)) {
+        Deadlines aged = deadlines.byAge();
+        for (TopicPartition partition : committed.lanesByDueTime.due(aged, DUE_MAX)) {
             if (committed.indexes.isStored(partition)) {
                 LaneIndex index = committed.indexes.from(partition, partition.start(), 1);
-                trims.add(log -> TrimStored.of(index, log, deadlines.nowNanos()));
+                trims.add(log -> TrimStored.of(index, log, aged.nowNanos()));
             }
         }
         return trims;
     }
 
     private static void messages(Topics rows, Deadlines deadlines, List<Command<Topics>> due) {
-        for (TopicPartition partition : rows.lanesByDueTime.due(deadlines, DUE_MAX)) {
+        Deadlines aged = deadlines.byAge();
+        boolean isBehind = aged.nowNanos() < deadlines.nowNanos();
+        for (TopicPartition partition : rows.lanesByDueTime.due(aged, DUE_MAX)) {
             if (!rows.indexes.isStored(partition)) {
-                due.add(new Trim(partition.id()));
+                due.add(isBehind ? Trim.asOf(rows, partition, aged.nowNanos()) : new Trim(partition.id()));
             }
         }
-        rows.schedule.due(deadlines).limit(DUE_MAX).map(Deliver::new).forEach(due::add);
+        rows.schedule.due(deadlines.byClock()).limit(DUE_MAX).map(Deliver::new).forEach(due::add);
         rows.messageIds.due(deadlines, DUE_MAX).forEach(topic -> due.add(new TurnIds(topic)));
         rows.largeBatches.sample(Hashes.mix(deadlines.nowNanos()), DUE_MAX).stream()
                 .filter(row -> row.isGone(rows, deadlines))

@@ -42,6 +42,7 @@ import io.windlass.kernel.table.Rows;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -229,7 +230,9 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
             String name = String.join(
                     "\n", sender.user().orElse(""), prefixes, method().name(), KeyScope.segments(keyedPath()), key);
             var attempt = new KeyNote.KeyAttempt(
-                    ThreadLocalRandom.current().nextLong(), System.currentTimeMillis(), print.hashes());
+                    ThreadLocalRandom.current().nextLong(),
+                    TimeUnit.NANOSECONDS.toMillis(service.timeNanos()),
+                    print.hashes());
             KeyNote claim =
                     new KeyNote(Hashes.ofTenantText(caller.tenant(), name), 0, KeyState.BEGUN, attempt, List.of());
             if (use.id().isPresent()) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -43,8 +44,8 @@ record RetryChecks(
 
     /** Whether an answer shows erased data, or is outside money and too old. */
     Future<Boolean> isErased(IdempotencyFeature notes, long sinceMillis, Buffer answer) {
-        boolean isOld =
-                !notes.equals(IdempotencyFeature.MONEY) && System.currentTimeMillis() - sinceMillis > ANSWER_MILLIS;
+        long ageMillis = TimeUnit.NANOSECONDS.toMillis(service.timeNanos()) - sinceMillis;
+        boolean isOld = !notes.equals(IdempotencyFeature.MONEY) && ageMillis > ANSWER_MILLIS;
         if (isOld || (notes.group().equals("live") && hasSignedOut(sinceMillis))) {
             return Future.succeededFuture(true);
         }

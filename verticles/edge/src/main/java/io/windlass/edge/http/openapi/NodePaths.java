@@ -43,6 +43,8 @@ final class NodePaths {
                     .granted("operate"),
             path("POST /v1/cluster/handover", "Transfers the leadership of this node's partitions to" + " other nodes")
                     .granted("operate"),
+            path("POST /v1/cluster/clock", "Confirms the system's time: this node takes it, and deletes by it")
+                    .granted("operate"),
             path("POST /v1/cluster/remove", "Takes a node out of the cluster")
                     .needs("node")
                     .may("dry_run", "force")

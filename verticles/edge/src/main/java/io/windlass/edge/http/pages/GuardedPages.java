@@ -56,12 +56,17 @@ record GuardedPages(NodeStatus status, Callers callers) {
                         gate,
                         Optional.of(Permission.of(Grant.CLUSTER, Endpoint.Scope.READ)),
                         (request, caller) -> digest(request)));
-        // Each node must execute a handover itself, so the answer of another must not be repeated.
+        // Each node must execute these two itself, so the answer of another must not be repeated.
         router.add(
                 "POST",
                 "/v1/cluster/handover",
                 forOperators(request ->
                         ClusterPages.plain(request, () -> status.handOver().map(Answer::done))));
+        router.add(
+                "POST",
+                "/v1/cluster/clock",
+                forOperators(request ->
+                        ClusterPages.plain(request, () -> Future.succeededFuture(Answer.done(status.confirmClock())))));
         router.add(
                 "GET",
                 "/v1/cluster",

@@ -59,6 +59,11 @@ public interface NodeStatus {
      */
     Future<Document> handOver();
 
+    /** Lets the node take the system's time at once, and returns that. */
+    default Document confirmClock() {
+        return out -> {};
+    }
+
     /** The placement of partitions. */
     default ClusterRoutes cluster() {
         return ClusterRoutes.NONE;

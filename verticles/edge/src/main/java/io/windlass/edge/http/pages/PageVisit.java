@@ -64,6 +64,11 @@ record PageVisit(PageHead head, byte[] body, Published published, boolean isRela
         return published.timeNanos();
     }
 
+    @Override
+    public long systemNanos() {
+        return published.systemNanos();
+    }
+
     /** Reads are strong, because a browser does not send the positions that it has seen. */
     @Override
     @SuppressWarnings("unchecked")

@@ -39,7 +39,8 @@ record TokenPage(Callers callers) {
             Responder.send(request.response(), Gate.ENDED);
             return;
         }
-        Read<PageToken> read = TokenRequest.read(request, caller.principal());
+        Read<PageToken> read =
+                TokenRequest.read(request, caller.principal(), callers.log().nowMillis());
         if (read instanceof Read.Bad<PageToken> bad) {
             Responder.send(request.response(), Problem.of(bad.why()));
             return;

@@ -14,7 +14,6 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,7 @@ final class TokenRequest {
     private TokenRequest() {}
 
     /** The token that {@code key} asks for, or the reason why it cannot have it. */
-    static Read<PageToken> read(HttpServerRequest request, Principal key) {
+    static Read<PageToken> read(HttpServerRequest request, Principal key, long nowMillis) {
         if (key.kind() != Principal.Kind.KEY) {
             return Read.bad(
                     Malformed.FORBIDDEN,
@@ -66,7 +65,7 @@ final class TokenRequest {
                 && FieldTypes.name(FieldType.INVALID_FIELD).read("user", user.get()) instanceof Read.Bad<String> bad) {
             return new Read.Bad<>(bad.why());
         }
-        long end = Math.min(Instant.now().getEpochSecond() + seconds.value(), key.expiresAtMillis() / 1_000);
+        long end = Math.min(nowMillis / 1_000 + seconds.value(), key.expiresAtMillis() / 1_000);
         return scopes(request, key, user.isPresent())
                 .then(scopes -> Read.good(
                         new PageToken(key.keyId(), end, scopes, new AllowedPaths(List.copyOf(paths)), user, 0)));

@@ -227,6 +227,11 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
+    public long systemNanos() {
+        return clock.systemNanos();
+    }
+
+    @Override
     public <T extends SharedTable> T shared(Class<T> type) {
         return sharedTables.get(type);
     }

@@ -109,7 +109,7 @@ final class LogKeeping {
 
     private Rule rule(History index) {
 
-        long until = world.clock().epochNanos() - keptNanos;
+        long until = world.clock().ageNanos() - keptNanos;
         return segment -> log.read(index, History.start(segment), segment.firstSequence())
                         .header()
                         .timeNanos()

@@ -88,8 +88,9 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
 
     private List<RunCommand.StartNight> nights(Optional<LocalTime> nightly) {
         LocalTime time = nightly.orElse(USUAL_TIME);
-        UtcDay today = UtcDay.at(deadlines.nowNanos() - time.toNanoOfDay());
-        deadlines.timer().accept(today.lastNanos() + 1 + time.toNanoOfDay());
+        Deadlines calendar = deadlines.byClock();
+        UtcDay today = UtcDay.at(calendar.nowNanos() - time.toNanoOfDay());
+        calendar.timer().accept(today.lastNanos() + 1 + time.toNanoOfDay());
         long yesterday = today.number() - 1;
         boolean catchesUp = committed.stripe.proofs.count() < PROOFS_MAX;
         return committed.tenants().stream()

@@ -147,7 +147,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, Deadl
                 data.text("currency", payment.money().code());
             });
         });
-        long time = deadlines.nowNanos() / SECOND;
+        long time = deadlines.clocks().systemNanos() / SECOND;
         String signature = ProviderCommand.TakeNotice.sign(payment.checkout().secret(), time + "." + body);
         return new HttpCall(
                 "POST",

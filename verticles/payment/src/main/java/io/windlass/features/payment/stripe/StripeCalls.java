@@ -37,7 +37,7 @@ public record StripeCalls(Payments committed, Deadlines deadlines, int incarnati
         Stream<StripeCall> readings = feeds.stream()
                 .filter(id -> committed.books.isSorted(id.tenant()))
                 .flatMap(id -> feed(id).stream())
-                .map(feed -> feed.next(deadlines.nowNanos(), new StripeMoneyCalls(committed, deadlines)));
+                .map(feed -> feed.next(deadlines.byClock().nowNanos(), new StripeMoneyCalls(committed, deadlines)));
         return Stream.of(pages, effects(readings, false), rest)
                 .flatMap(List::stream)
                 .toList();

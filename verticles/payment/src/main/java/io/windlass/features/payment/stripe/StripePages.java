@@ -129,7 +129,7 @@ public record StripePages(PaymentSettings settings) {
     private static boolean isSigned(PageRequest request, String secret) {
         String header = request.header(SIGNATURE).orElse("");
         String body = request.text();
-        long nowSeconds = request.timeNanos() / SECOND;
+        long nowSeconds = request.systemNanos() / SECOND;
         String time = "";
         boolean isRight = false;
         for (String part : header.split(",", -1)) {

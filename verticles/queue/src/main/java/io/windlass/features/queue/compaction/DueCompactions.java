@@ -27,7 +27,11 @@ public final class DueCompactions {
 
     /** The pass that is to run next, if any. */
     public static Optional<LogJob<Topics>> find(Topics rows, Unpacker unpacker, Deadlines deadlines) {
-        long nowNanos = deadlines.nowNanos();
+        if (deadlines.clocks().isDeletionWaiting()) {
+            deadlines.again();
+            return Optional.empty();
+        }
+        long nowNanos = deadlines.byClock().nowNanos();
         List<TopicPartition> sample = rows.someLanes(Hashes.mix(nowNanos), LANES_MAX);
         if (sample.size() == LANES_MAX) {
             deadlines.again();

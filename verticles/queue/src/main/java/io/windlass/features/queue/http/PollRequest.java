@@ -58,7 +58,8 @@ public record PollRequest(
     private static final GroupMember.Times TIMES = new GroupMember.Times(10 * NANOS_PER_SECOND + HEARTBEAT_NANOS, 0);
 
     static boolean needsHeartbeat(GroupMember member, long nowNanos) {
-        return member.seen(nowNanos).endsAtNanos() - member.endsAtNanos() > HEARTBEAT_NANOS;
+        // The end of the session is a time of the log, which may be ahead.
+        return Math.abs(member.seen(nowNanos).endsAtNanos() - member.endsAtNanos()) > HEARTBEAT_NANOS;
     }
 
     long waitNanos() {

@@ -11,7 +11,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /**
- * The oldest messages of a partition were deleted on request.
+ * The oldest messages of a partition were deleted on request, or by {@link Trim#asOf}.
  *
  * @param start the first retained offset
  * @param stored what went of the stored part of the index
