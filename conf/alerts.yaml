@@ -228,7 +228,15 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The clocks of {{ $labels.instance }} and node {{ $labels.node }} are {{ $value | humanizeDuration }} apart"
-          description: "A node whose clock is off leads no partition. Let NTP set it (timedatectl set-ntp true)."
+          description: "Let NTP set the clock that is off (timedatectl set-ntp true). See 'A wrong clock' in /docs/operations."
+
+      - alert: WindlassClockStepped
+        expr: abs(windlass_clock_step_seconds) > 0 or windlass_clock_gap_seconds > 60
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} doubts {{ $value | humanizeDuration }} of its system's clock, after a step or a long stop"
+          description: "If the system's time is wrong, correct it before data is deleted by age. If it is right, wait, or send POST /v1/cluster/clock."
 
       - alert: WindlassLogAhead
         expr: max by (job, instance) (windlass_log_ahead_seconds) > 5

@@ -7,8 +7,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * The time at which a node last ran on a data directory. Backups leave it out. It is a hint, which is neither synced nor
- * repaired: without it, deletion by age does not wait after a stop.
+ * The time at which a node last ran on a data directory. Backups leave it out. It is a hint, which is neither synced
+ * nor repaired: without it, deletion by age does not wait after a stop.
  */
 public record ClockNote(Path root) {
     /** Nanoseconds since 1970. */

@@ -32,7 +32,7 @@ record FriendsTimers(LiveRules rules) {
                 .forEach(old -> due.add(Relate.of(Relate.Move.UPGRADE, old.pair(), true)));
         committed
                 .erasuresByTime
-                .due(deadlines.delayedBy(rules.erasureNanos()), DUE_MAX)
+                .due(deadlines.byAge().delayedBy(rules.erasureNanos()), DUE_MAX)
                 .forEach(old -> due.add(new ForgetErasure(old)));
         return due;
     }

@@ -4,8 +4,8 @@ import java.util.Collection;
 
 /**
  * The one clock of a node. It begins at the system's time, runs on monotonically, and follows small corrections. It
- * takes a large step only when most nodes have it, when it has lasted on a single node, or when an operator confirms it.
- * After a step forward or a long stop, {@link #ageNanos} leaves the gap out for a while. Any thread.
+ * takes a large step only when most nodes have it, when it has lasted on a single node, or when an operator confirms
+ * it. After a step forward or a long stop, {@link #ageNanos} leaves the gap out for a while. Any thread.
  */
 public final class NodeClock implements Clock {
     /** The largest correction that is no step. */

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,7 @@ class SharedRetentionTest {
         }
 
         int seriesAfterMaintenance() throws IOException {
-            stores.maintain(shared.follow());
+            stores.maintain(shared.follow() ? OptionalLong.of(now) : OptionalLong.empty());
             return stores.of(TENANT)
                     .select(Selectors.parse("load"), 0, now, new SampleBudget(9))
                     .size();
