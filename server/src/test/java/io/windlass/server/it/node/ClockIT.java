@@ -35,6 +35,7 @@ class ClockIT {
 
             step(MONTH);
             node.awaitError("the system's clock has stepped by 259200");
+            assertTrue(http.get("/metrics").body().contains("windlass_clock_step_seconds 259"));
             awaitRetention(http);
             http.get(MESSAGES).has("/messages/0/value", "order");
             assertTrue(newKey(http).at("/created_at").startsWith("2027-01-13"));
@@ -80,7 +81,7 @@ class ClockIT {
             step(MONTH.negated());
             http.post(CONFIRM, "").expect(200);
 
-            String poll = "{\"member\":\"m\",\"topics\":[\"jobs\"],\"share\":\"keys\",\"visibility_seconds\":1}";
+            String poll = "{\"member\":\"m\",\"topics\":[\"jobs\"],\"share\":\"keys\",\"visible_seconds\":1}";
             Await.until(() ->
                     http.post("/v1/groups/g/poll", poll).expect(200).body().contains("\"order\""));
             Await.until(() ->
@@ -110,7 +111,7 @@ class ClockIT {
 
     /** Waits until the retention has run, on a topic of its own. */
     private static void awaitRetention(Client http) {
-        send(http, "clicks", "{\"partitions\":1,\"retention_seconds\":1}");
+        send(http, "clicks", "{\"partitions\":1,\"config\":{\"retention.ms\":\"1000\"}}");
         Await.until(() -> http.get(MESSAGES.replace("orders", "clicks")).status() == 410);
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SampleGrants;
 import io.windlass.kernel.feature.contract.CalledFeature;
@@ -79,6 +80,30 @@ class KeysTest {
         assertTrue(called.call(expire, "key_id", id, "expires_at", "2101-01-01T00:00:00Z")
                 .contains("expiry-extended"));
         assertFalse(called.call(expire, "key_id", id).contains("2100-01-01"));
+    }
+
+    @Test
+    void aRevokedKeyIsListedButKnownToNoNode() {
+        create();
+
+        called.call("POST /v1/keys/{key_id}/expire", "key_id", "%016x".formatted(1));
+
+        assertEquals(List.of(), ((KeyRing) called.live().shared()).keys());
+        assertTrue(called.call("GET /v1/keys").contains("grafana"));
+    }
+
+    @Test
+    void anExpiryThatOnlyTheLogHasPassedKeepsItsDate() {
+        create();
+        String id = "%016x".formatted(1);
+        long hourNanos = Duration.ofHours(1).toNanos();
+        long expiryNanos = called.live().log().get(0).moment().timeNanos() + hourNanos;
+        called.pass(Duration.ofHours(8));
+
+        called.live().submit(new KeysCommand.ExpireKey(id, Keys.EVERY_TENANT, expiryNanos));
+
+        assertEquals(
+                expiryNanos, called.live().decided().keys.find(id).orElseThrow().expiresAtNanos());
     }
 
     @Test

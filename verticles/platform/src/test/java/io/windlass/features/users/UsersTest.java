@@ -65,6 +65,19 @@ class UsersTest {
     }
 
     @Test
+    void aLogThatIsAheadDoesNotDateASignOut() {
+        Users.UserKey ann = Users.UserKey.of(1, "ann");
+        live.submit(new UserCommand.SignOut(Users.UserKey.of(1, "bob")));
+        long clockMillis = live.log().get(0).moment().timeNanos() / Users.NANOS_PER_MILLI;
+        live.pass(Duration.ofHours(8).toNanos());
+
+        live.submit(new UserCommand.SignOutAhead(ann, clockMillis));
+        live.commitAll();
+
+        assertEquals(clockMillis + 1, committed.get(ann).validSinceMillis());
+    }
+
+    @Test
     void aRateBeyondTheLimitIsRefusedUntilAnotherIsReset() {
         for (int i = 0; i < UserCommand.RATES_MAX; i++) {
             assertTrue(setsRate("u" + i, 5));

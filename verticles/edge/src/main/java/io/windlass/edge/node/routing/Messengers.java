@@ -1,7 +1,6 @@
 package io.windlass.edge.node.routing;
 
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.kernel.channel.Carrier;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
@@ -9,6 +8,7 @@ import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.job.DueCommands;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param groups finds the partitions
  * @param forwarding supplies the current {@link Forwarding} for each send
  */
-record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implements Carrier {
+record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding, Clock clock) implements Carrier {
     /** Starts delivering the outgoing channel messages of {@code partition}. */
     void serve(PartitionVerticle partition) {
         List<Courier<?>> couriers = partition.settings().features().stream()
@@ -37,7 +37,7 @@ record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implemen
     }
 
     private <S extends ChannelState> Courier<S> courier(ChannelFeature<S> feature) {
-        return new Courier<>(feature, this::receivers, this, new SystemClock());
+        return new Courier<>(feature, this::receivers, this, clock);
     }
 
     private List<Feature<?>> receivers() {

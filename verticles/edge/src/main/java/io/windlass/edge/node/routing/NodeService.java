@@ -54,7 +54,7 @@ public final class NodeService implements Service, RunService {
         this.sharedTables = new SharedTables(groups);
         this.relays = new Relays(groups);
         this.questions = new Questions(vertx, groups, callers, relays::relay, new ScanQueue(callers));
-        this.messengers = new Messengers(groups, () -> forwarding);
+        this.messengers = new Messengers(groups, () -> forwarding, clock);
         this.empty = new EmptyGroups(this, groups, callers);
         this.desks = new Desks(groups, callers, this);
     }
