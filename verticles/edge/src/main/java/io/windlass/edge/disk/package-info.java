@@ -18,6 +18,7 @@
  *
  * <pre>
  *   data/~lock                          held while a process has the directory open
+ *   data/~clock                         the time at which a node last ran here
  *   data/~spares/3~268435456            zeros, filled ahead; full when as long as its name says
  *   data/~ballast                       deleted when the disk has no block left
  *   data/~used/7                        a large deleted file, kept for reuse; never a segment
