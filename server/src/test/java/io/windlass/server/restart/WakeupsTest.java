@@ -102,7 +102,7 @@ class WakeupsTest {
 
         runsIn(30);
         machine.open("bob", "customer");
-        assertEquals(time.epochNanos(), machine.partition().committed().timeNanos(), 1e8);
+        assertEquals(0, (time.epochNanos() - machine.partition().committed().timeNanos()) / 100_000_000);
     }
 
     @Test
