@@ -23,7 +23,8 @@ record FriendsTimers(LiveRules rules) {
         committed.due(deadlines, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
         committed.dueOnOneSide(deadlines, DUE_MAX).forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
         committed.deletedAfter(0, DUE_MAX).stream()
-                .filter(user -> deadlines.delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
+                .filter(user ->
+                        deadlines.byAge().delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
                 .forEach(user -> due.add(new UserDeletion.ForgetDeletion(user.id(), user.sequence())));
         committed
                 .oldInvitations
@@ -31,7 +32,7 @@ record FriendsTimers(LiveRules rules) {
                 .forEach(old -> due.add(Relate.of(Relate.Move.UPGRADE, old.pair(), true)));
         committed
                 .erasuresByTime
-                .due(deadlines.delayedBy(rules.erasureNanos()), DUE_MAX)
+                .due(deadlines.byAge().delayedBy(rules.erasureNanos()), DUE_MAX)
                 .forEach(old -> due.add(new ForgetErasure(old)));
         return due;
     }

@@ -91,6 +91,30 @@ class KeysTest {
     }
 
     @Test
+    void aRevokedKeyIsListedButKnownToNoNode() {
+        create();
+
+        called.call("POST /v1/keys/{key_id}/expire", "key_id", "%016x".formatted(1));
+
+        assertEquals(List.of(), ((KeyRing) called.live().shared()).keys());
+        assertTrue(called.call("GET /v1/keys").contains("grafana"));
+    }
+
+    @Test
+    void anExpiryThatOnlyTheLogHasPassedKeepsItsDate() {
+        create();
+        String id = "%016x".formatted(1);
+        long hourNanos = Duration.ofHours(1).toNanos();
+        long expiryNanos = called.live().log().get(0).moment().timeNanos() + hourNanos;
+        called.pass(Duration.ofHours(8));
+
+        called.live().submit(new KeysCommand.ExpireKey(id, Keys.EVERY_TENANT, expiryNanos));
+
+        assertEquals(
+                expiryNanos, called.live().decided().keys.find(id).orElseThrow().expiresAtNanos());
+    }
+
+    @Test
     void aTenantHasAThousandKeysAndADeletionMakesRoom() {
         for (int i = 0; i < Keys.COUNT_MAX; i++) {
             create();
