@@ -47,8 +47,7 @@ public final class AlertRounds {
     private final Map<Object, Future<Void>> running = new ConcurrentHashMap<>();
     private final AlertMeters meters = new AlertMeters();
     private volatile long tickedAt;
-    private volatile long aloneFrom;
-    private volatile long aloneTo;
+    private volatile boolean wasAlone;
     private volatile boolean isStopped;
 
     /**
@@ -137,16 +136,13 @@ public final class AlertRounds {
     private void tick() {
         long now = System.currentTimeMillis();
         boolean isActing = entries.duty().isActing();
-        // A process that was frozen, or whose clock has jumped, begins anew as after a restart.
-        if (!isActing || Math.abs(now - tickedAt) > Duty.PATIENCE_MILLIS) {
+        boolean isAlone = entries.duty().isAlone();
+        // A process that was frozen or alone, or whose clock has jumped, begins anew as after a restart.
+        if (!isActing || (wasAlone && !isAlone) || Math.abs(now - tickedAt) > Duty.PATIENCE_MILLIS) {
             resign();
         }
         tickedAt = now;
-        if (entries.duty().isAlone()) {
-            // The node notices a cut late, and scrapes on for a moment after it.
-            aloneFrom = now - aloneTo > Duty.PATIENCE_MILLIS ? now - 2 * Duty.PATIENCE_MILLIS : aloneFrom;
-            aloneTo = now + 2 * ROUND_MILLIS;
-        }
+        wasAlone = isAlone;
         List<Integer> known = entries.knownTenants();
         if (isActing) {
             work(
@@ -202,14 +198,10 @@ public final class AlertRounds {
     }
 
     private TenantRules begin(int tenant) {
-        TenantRules rules = new TenantRules(
+        return new TenantRules(
                 new TenantRules.Ports(
                         tenant, samples, work -> update(tenant, work), entries.memory(tenant), meters, externalUrl()),
                 System.currentTimeMillis());
-        if (!entries.duty().isAlone()) {
-            rules.gap.doubt(aloneFrom, aloneTo);
-        }
-        return rules;
     }
 
     private void update(int tenant, Consumer<AlertState> work) {
@@ -233,7 +225,9 @@ public final class AlertRounds {
         boolean isAlone = entries.duty().isAlone();
         update(tenant, board -> {
             long now = System.currentTimeMillis();
-            rules.gap.advance(now, isAlone);
+            if (isAlone) {
+                rules.gap.extend(now);
+            }
             if (samples.isWhole() || isAlone || !rules.gap.isRecent(now)) {
                 rules.follow(board, now).forEach(run -> evaluate(run, now, ruleWorkers));
             }

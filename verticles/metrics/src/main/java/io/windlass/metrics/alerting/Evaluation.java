@@ -101,7 +101,7 @@ final class Evaluation {
         try (SampleBudget budget = budgets.get()) {
             run.owner.measureGap(now, budget);
             isStale = run.owner.isStale(samples, now, budget);
-            List<Series> result = ask(samples, rule.expr(), budget);
+            List<Series> result = ask(rule.expr(), budget);
             if (group.limit() > 0 && result.size() > group.limit()) {
                 throw QueryException.execution("exceeded limit of %d with %d %s"
                         .formatted(group.limit(), result.size(), rule.recording() ? "series" : "alerts"));
@@ -126,15 +126,15 @@ final class Evaluation {
         }
     }
 
-    private List<Series> ask(SampleSource from, String query) {
+    private List<Series> ask(String query) {
         try (SampleBudget budget = budgets.get()) {
-            return ask(from, query, budget);
+            return ask(query, budget);
         }
     }
 
-    private List<Series> ask(SampleSource from, String query, SampleBudget budget) {
+    private List<Series> ask(String query, SampleBudget budget) {
         QueryResult answer = budget.run(() -> {
-            QueryResult result = new Engine(from).instant(query, queriedAt, budget);
+            QueryResult result = new Engine(samples).instant(query, queriedAt, budget);
             budget.takeBytes((long) RESULT_BYTES * result.series().size());
             return result;
         });
@@ -145,25 +145,14 @@ final class Evaluation {
         return answer.series();
     }
 
-    /** The result with the gap cut out of the samples; empty if that fails, which must not stop the rule. */
-    private Optional<List<Series>> bridged() {
-        try {
-            return Optional.of(ask(gap.bridged(samples), rule.expr()));
+    /** Whether a gap may be the reason for which alerts are missing. A failure to tell must not stop the rule. */
+    private boolean awaitsSamples() {
+        try (SampleBudget budget = budgets.get()) {
+            return budget.run(() ->
+                    gap.affects(() -> new RuleInputs(rule, run.owner.recordingRules()), samples, queriedAt, budget));
         } catch (QueryException trouble) {
-            return Optional.empty();
+            return gap.isRecent(queriedAt);
         }
-    }
-
-    /** The alerts of the second reading. Without one, all may fire, and none resolves soon after the gap. */
-    private Set<Labels> confirmed(Set<Labels> present, SampleBudget budget) {
-        boolean isSteady =
-                present.equals(active.keySet()) && active.values().stream().allMatch(Alert::firing);
-        if (isSteady || !gap.affects(queriedAt)) {
-            return present;
-        }
-        Set<Labels> assumed = new HashSet<>(present);
-        assumed.addAll(gap.isRecent(queriedAt) ? active.keySet() : Set.of());
-        return bridged().map(other -> labelled(other, budget).keySet()).orElse(assumed);
     }
 
     private Map<Labels, Series> record(List<Series> result) {
@@ -171,9 +160,7 @@ final class Evaluation {
         if (recorded.size() < result.size()) {
             fault = SAME_LABELS + "rule labels";
         }
-        if (gap.affects(queriedAt)) {
-            bridged().ifPresent(other -> gap.compare(recorded, named(other), queriedAt));
-        }
+
         return recorded;
     }
 
@@ -198,19 +185,19 @@ final class Evaluation {
         if (present.size() < result.size()) {
             fault = SAME_LABELS + "alert labels";
         }
-        Set<Labels> confirmed = confirmed(present.keySet(), budget);
+        boolean keepsAll = !present.keySet().containsAll(active.keySet()) && awaitsSamples();
         Map<Labels, Long> starts = present.isEmpty() || run.hasRun(rule)
                 ? Map.of()
                 : EvaluationGap.imported(samples, rule.alert(), now, budget);
         Iterator<Map.Entry<Labels, Series>> rest = present.entrySet().iterator();
         List<Alert> first = nextBatch(rest, starts);
         change(board -> {
-            endMissing(board, labels -> present.containsKey(labels) || confirmed.contains(labels));
-            admit(board, first, confirmed);
+            endMissing(board, labels -> present.containsKey(labels) || (keepsAll && active.containsKey(labels)));
+            admit(board, first);
         });
         while (rest.hasNext()) {
             List<Alert> next = nextBatch(rest, starts);
-            change(board -> admit(board, next, confirmed));
+            change(board -> admit(board, next));
         }
         change(this::read);
         // The alerts hold even if a full store refuses their samples.
@@ -264,13 +251,13 @@ final class Evaluation {
     }
 
     /** Notes the alerts that fit. An active one at worst keeps its old annotations. */
-    private void admit(AlertState board, List<Alert> found, Set<Labels> confirmed) {
+    private void admit(AlertState board, List<Alert> found) {
         for (Alert alert : found) {
             Labels labels = alert.set();
             Optional<String> why = board.admit(alert, ports.memory());
             if (why.isEmpty() || active.containsKey(labels)) {
-                boolean mayFire = confirmed.contains(labels) || !gap.delaysFiring(queriedAt);
-                seen(board, why.isEmpty() ? alert : active.get(labels), mayFire);
+
+                seen(board, why.isEmpty() ? alert : active.get(labels));
             }
             refusal = refusal.or(() -> why);
         }
@@ -303,12 +290,7 @@ final class Evaluation {
 
     private Map<String, String> expanded(Map<String, String> templates, Series series) {
         TemplateScope scope = new TemplateScope(
-                series.labels().asMap(),
-                series.value(0),
-                now,
-                query -> ask(samples, query),
-                externalLabels,
-                ports.externalUrl());
+                series.labels().asMap(), series.value(0), now, this::ask, externalLabels, ports.externalUrl());
         Map<String, String> texts = new TreeMap<>();
         templates.forEach((name, text) -> texts.put(name, Template.expand(text, scope)));
         return texts;
@@ -363,11 +345,11 @@ final class Evaluation {
     }
 
     /** Logs a change of state; updates an unchanged alert in memory only. */
-    private void seen(AlertState board, Alert alert, boolean mayFire) {
+    private void seen(AlertState board, Alert alert) {
         Alert before = board.alerts.get(alert.key());
         boolean goesOn = before != null && before.state() != State.RESOLVED;
         Alert current = goesOn ? before.seen(alert.value(), alert.annotations()) : alert;
-        if (mayFire && !current.firing() && now - current.activeAt() >= rule.forMillis()) {
+        if (!current.firing() && now - current.activeAt() >= rule.forMillis()) {
             board.note(current.with(State.FIRING, now, 0, 0));
         } else if (before != null && !goesOn) {
             board.note(current.with(State.PENDING, before.firedAt(), 0, before.endsAt())

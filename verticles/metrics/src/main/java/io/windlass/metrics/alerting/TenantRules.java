@@ -101,6 +101,13 @@ final class TenantRules {
         return Optional.ofNullable(isEnded ? null : runs.get(group.key()));
     }
 
+    List<Rule> recordingRules() {
+        return runs.values().stream()
+                .flatMap(run -> run.group.rules().stream())
+                .filter(Rule::recording)
+                .toList();
+    }
+
     void end() {
         isEnded = true;
     }

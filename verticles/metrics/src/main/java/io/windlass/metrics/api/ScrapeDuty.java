@@ -97,6 +97,8 @@ public final class ScrapeDuty {
         scrapes.skipWhile(() -> outside.isEmpty()
                 && !nodes.isLeaderless()
                 && !log.entries().duty().isActing());
+        scrapes.delayFailures(
+                nodes.others().isEmpty() ? 0 : 2L * nodes.samples().timeoutMillis());
         repeat(this::readAll);
         repeat(this::assign);
     }

@@ -75,10 +75,14 @@ public final class Engine {
                     engine -> engine.instant(query, atMillis, budget),
                     () -> outside.instant(query, atMillis, budget));
         }
+        return source.isolated(samples -> instant(samples, query, atMillis, budget));
+    }
+
+    private QueryResult instant(SampleSource samples, String query, long atMillis, SampleBudget budget) {
         Expression expression = parse(query, Scope.INSTANT, budget);
         Grid grid = new Grid(atMillis, 0, 1);
         Remarks remarks = new Remarks(query);
-        Evaluator evaluator = evaluator(grid, budget, remarks);
+        Evaluator evaluator = evaluator(samples, grid, budget, remarks);
         if (expression.type() == Expression.Type.MATRIX) {
             return answer(QueryResult.Type.MATRIX, samples(evaluator, expression), "", remarks);
         }
@@ -124,9 +128,10 @@ public final class Engine {
         int count = (int) ((toMillis - fromMillis) / stepMillis) + 1;
         Grid grid = new Grid(fromMillis, stepMillis, count);
         Remarks remarks = new Remarks(query);
-        Evaluator evaluator = evaluator(grid, budget, remarks);
-        Value value = evaluator.evaluate(expression);
-        List<Series> series = new ArrayList<>(series(value, grid, evaluator));
+        List<Series> series = source.isolated(samples -> {
+            Evaluator evaluator = evaluator(samples, grid, budget, remarks);
+            return new ArrayList<>(series(evaluator.evaluate(expression), grid, evaluator));
+        });
         series.sort(Comparator.comparing(Series::labels));
         return answer(QueryResult.Type.MATRIX, series, "", remarks);
     }
@@ -164,10 +169,10 @@ public final class Engine {
         return Parser.parse(query, scope, Matchers.limit().andThen(budget::takeBytes), experimental);
     }
 
-    private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {
+    private Evaluator evaluator(SampleSource samples, Grid grid, SampleBudget budget, Remarks remarks) {
         Columns columns = new Columns(experimental);
         NativeHistograms histograms = new NativeHistograms(budget, remarks);
-        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms, lookbackMillis), grid);
+        return new Evaluator(new Context(samples, budget, grid, columns, remarks, histograms, lookbackMillis), grid);
     }
 
     private static List<Series> samples(Evaluator evaluator, Expression range) {

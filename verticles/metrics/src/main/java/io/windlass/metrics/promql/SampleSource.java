@@ -6,6 +6,7 @@ import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A store of samples, as queries read it. */
 public interface SampleSource {
@@ -23,6 +24,11 @@ public interface SampleSource {
      * @throws QueryException if the budget is used up
      */
     void read(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader);
+
+    /** Runs a query over the samples that the store has now, so that all its selectors see the same scrapes. */
+    default <T> T isolated(Function<SampleSource, T> query) {
+        return query.apply(this);
+    }
 
     /** The same series all at once. */
     default List<Series> select(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {

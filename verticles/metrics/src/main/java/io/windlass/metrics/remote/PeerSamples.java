@@ -54,6 +54,8 @@ final class PeerSamples {
 
     private boolean hasAll;
     private long confirmedStart;
+    private boolean isConfirming;
+    private boolean awaitsConfirmation;
     private boolean sendsFirstValues = true;
 
     /**
@@ -93,12 +95,6 @@ final class PeerSamples {
     /** Records that the peer may have samples from {@code fromMillis} on that are missing here. */
     void missing(long fromMillis) {
         missing = Optional.of(Math.min(fromMillis, missing.orElse(fromMillis)));
-    }
-
-    /** Records that this node has deleted samples from {@code fromMillis} on, to fetch those of the peer. */
-    void retracted(long fromMillis) {
-        missing(Math.max(0, fromMillis - LATE_MILLIS));
-        isBehind = true;
     }
 
     /**
@@ -153,6 +149,17 @@ final class PeerSamples {
         sendsFirstValues = ofFirstValues;
     }
 
+    /** Records which of the two nodes is about to confirm samples. Catching up includes that. */
+    void confirming(boolean ofPeer, boolean ofThisNode) {
+        isConfirming = ofPeer;
+        awaitsConfirmation = ofPeer || ofThisNode;
+        isBehind &= awaitsConfirmation || !isComplete();
+    }
+
+    boolean isConfirming() {
+        return isConfirming;
+    }
+
     /** Whether the peer sends only the first value of each timestamp. A node of 0.4.0 also sends repeats. */
     boolean sendsFirstValues() {
         return sendsFirstValues;
@@ -192,6 +199,6 @@ final class PeerSamples {
 
     private void advance(Place following) {
         asked = following.equals(Place.END) ? Optional.empty() : Optional.of(following);
-        isBehind &= !isComplete();
+        isBehind &= awaitsConfirmation || !isComplete();
     }
 }

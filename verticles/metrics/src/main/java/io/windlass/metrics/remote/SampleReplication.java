@@ -29,7 +29,8 @@ import java.util.function.LongSupplier;
  *   wanted   1 u8 | place | 1 u8 if the sender reads tombstones
  *   page     3 u8 | place | the next place | tenant u32 | {@link StorePage}
  *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
- *            is on an empty disk u8 | milliseconds with a majority and room i64, which 0.4.0 leaves out
+ *            is on an empty disk u8 | milliseconds with a majority and room i64, which 0.4.0 leaves out,
+ *            and only 0.5.0 reads | is about to confirm samples u8, which 0.5.0 leaves out
  *   place    from i64 | tenant u32 | series u32 | day i64 | time of day u32     series -1: there is no next
  *   samples  a message of remote_write, compressed
  * </pre>
@@ -53,6 +54,9 @@ public final class SampleReplication {
     /** The time in which a connected node is heard, unless it keeps no metrics. */
     private static final long HEARING_MILLIS = 10_000;
 
+    /** The time after a return for which nodes wait for the {@link Confirmation} of its samples. */
+    private static final long CONFIRMING_MILLIS = 15_000;
+
     private static final long STARTING_MILLIS = 30_000;
 
     private final ReplicaLink link;
@@ -64,11 +68,13 @@ public final class SampleReplication {
     private final long newest;
     private final Map<String, Long> fetched;
     private final Map<String, PeerSamples> arrivals = new ConcurrentHashMap<>();
-    private final Isolation isolation;
+    private final Confirmation confirmation;
     private long number;
     private long savedAt;
     private boolean isFetching;
-    private volatile boolean hasRetracted;
+
+    /** The last time at which this node reached no majority. */
+    private volatile long minorityAt;
 
     /** The last time at which the disk refused samples. */
     private long fullAt;
@@ -88,7 +94,7 @@ public final class SampleReplication {
         this.link = link;
         this.others = holding.nodes().others();
         this.holding = holding;
-        this.isolation = new Isolation(holding.nodes()::isLeading);
+        this.confirmation = new Confirmation(holding.nodes(), stores);
         this.stores = stores;
         this.clock = clock;
         this.start = clock.getAsLong();
@@ -106,6 +112,7 @@ public final class SampleReplication {
     void begin() throws IOException {
         if (stores.room().keepsSamples()) {
             stores.whenAdded(this::added);
+            stores.room().publishWhile(holding.nodes()::isLeading);
         }
         holding.follow(this);
     }
@@ -132,11 +139,11 @@ public final class SampleReplication {
         if (batch.size() == 0) {
             return;
         }
-        if (isAlone || (batch.hasDerived() && isolation.isInDoubt(clock.getAsLong()))) {
+        if (isAlone) {
             skip();
             return;
         }
-        WriteRequest.write(batch, batch.losers(), part -> {
+        WriteRequest.copy(batch, part -> {
             byte[] samples = Snappy.compress(part);
             send(new Sink(Integer.BYTES + samples.length)
                     .u32(tenant)
@@ -232,8 +239,11 @@ public final class SampleReplication {
         if (stores.room().refusal().isPresent()) {
             fullAt = now;
         }
-        if (!reachesMajority() && !holding.nodes().isLeading()) {
-            isolation.extend(now);
+        if (holding.nodes().isInMinority(link::isReachable) && !holding.nodes().isLeading()) {
+            minorityAt = now;
+        }
+        if (stores.room().keepsSamples()) {
+            confirm(now);
         }
         send(new byte[0]);
         for (String node : others) {
@@ -241,7 +251,8 @@ public final class SampleReplication {
             state.u64(of(node, PeerSamples::completeStart));
             state.u8(holding.isHolder() && holding.isPartial() ? 1 : 0);
             // A duration does not depend on the difference between two clocks.
-            state.u64(now - Math.max(Math.max(awayAt, fullAt), isolation.endMillis()));
+            state.u64(now - Math.max(Math.max(awayAt, fullAt), minorityAt));
+            state.u8(minorityAt < now && isConfirming() ? 1 : 0);
             link.send(node, List.of(state.toBytes()));
         }
         holding.turn(this, stores);
@@ -252,8 +263,27 @@ public final class SampleReplication {
         }
     }
 
-    private boolean reachesMajority() {
-        return !holding.nodes().isInMinority(link::isReachable);
+    /** Of several nodes that have acted alone, the first by name publishes first, and overrules the others. */
+    private void confirm(long now) throws IOException {
+        ClusterPeers nodes = holding.nodes();
+        long returnedAt = Math.max(awayAt, minorityAt);
+        boolean hasAll = returnedAt < now
+                && holders().stream()
+                        .filter(link::isReachable)
+                        .allMatch(other -> of(
+                                other,
+                                one -> one.isHeardSince(returnedAt)
+                                        && one.isComplete()
+                                        && !(one.isConfirming() && other.compareTo(nodes.node()) < 0)));
+        confirmation.turn(
+                now,
+                nodes.isLeading()
+                        || nodes.leader().get().filter(link::isReachable).isPresent(),
+                hasAll);
+    }
+
+    private boolean isConfirming() {
+        return clock.getAsLong() - minorityAt < CONFIRMING_MILLIS && confirmation.isPending();
     }
 
     private void save() throws IOException {
@@ -304,32 +334,13 @@ public final class SampleReplication {
         }
     }
 
-    private void reported(String node, Source in) throws IOException {
-        tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1, in.remaining() > 0));
-        if (holding.nodes().holds(node) && reachesMajority()) {
-            long now = clock.getAsLong();
-            isolation.reported(in.remaining() > 0 ? now - in.u64() : now, now);
-            retract();
-            if (hasRetracted && !isolation.isInDoubt(now) && !isBehind()) {
-                for (int tenant : stores.tenants()) {
-                    stores.of(tenant).catchUp().restore(this::skip);
-                }
-                hasRetracted = false;
-            }
-        }
-    }
-
-    /** Replaces what this node has derived alone by the samples of the leader, before another node can fetch it. */
-    private void retract() throws IOException {
-        Optional<Long> from = isolation.takeRetraction(clock.getAsLong());
-        if (from.isEmpty()) {
-            return;
-        }
-        hasRetracted = true;
-        Runnable refetch = () -> holders().forEach(node -> tell(node, one -> one.retracted(from.get())));
-        for (int tenant : stores.tenants()) {
-            stores.of(tenant).catchUp().retract(from.get(), refetch);
-        }
+    private void reported(String node, Source in) {
+        boolean isConfirming = isConfirming();
+        tell(node, one -> {
+            one.reported(in.u8() == 1, in.u64(), in.u8() == 1, in.remaining() > 0);
+            in.raw(Math.min(Long.BYTES, in.remaining()));
+            one.confirming(in.remaining() > 0 && in.u8() == 1, isConfirming);
+        });
     }
 
     private void added(String node, Source in) throws IOException {
@@ -347,13 +358,13 @@ public final class SampleReplication {
         store.checkRoom();
         try (Arrival memory = stores.room().arrivalOfCopies()) {
             byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
-            WriteRequest.store(
-                    message, store.batch(memory).exempt(), metadata -> {}, batch -> store.addCopies(batch, mayWin));
+            SampleBatch batch = store.batch(memory).exempt();
+            WriteRequest.read(message, batch, metadata -> {});
+            store.addCopies(batch, mayWin);
         }
     }
 
     private Sink page(Place wanted) throws IOException {
-        retract();
         Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE));
         List<Integer> left =
                 stores.tenants().stream().filter(one -> one >= wanted.tenant()).toList();

@@ -58,6 +58,9 @@ public final class Scrape {
     private int round;
     private boolean isEnded;
 
+    /** The time after which a sample is that of another scraper. */
+    private long stoppedMillis = Long.MAX_VALUE;
+
     Scrape(Target target, MetricMetadata metadata) {
         this.target = target;
         this.keyedBy = target.options();
@@ -176,8 +179,9 @@ public final class Scrape {
         }
     }
 
-    /** Ends all series, those about the target too; a scrape that ends later keeps nothing. */
-    synchronized void ended(SampleStore store, long timeMillis) {
+    /** Ends all series, those about the target too, unless another scraper has continued them since the stop. */
+    synchronized void ended(SampleStore store, long stopMillis, long timeMillis) {
+        stoppedMillis = stopMillis;
         isEnded = true;
         if (round > 0) {
             endAll(store, timeMillis, Series.STALE_MARKER, 0);
@@ -188,6 +192,9 @@ public final class Scrape {
         round++;
         counts.added = 0;
         SampleBatch batch = batch(store, Arrival.uncounted());
+        if (up == 0) {
+            batch.derived();
+        }
         end(store, batch, timeMillis);
         report(batch, timeMillis, up, tookMillis);
         store.add(batch);
@@ -325,9 +332,15 @@ public final class Scrape {
     private void end(SampleStore store, SampleBatch batch, String series, Known one, long time) {
         if (one.isTracked) {
             batch.series(one.key, 0, one.key.length);
-            batch.add(time, Series.STALE_MARKER);
+            add(batch, time, Series.STALE_MARKER);
         }
         store.memory().charge(holder, -bytes(series, one));
+    }
+
+    private void add(SampleBatch batch, long time, double value) {
+        if (!batch.hasSampleAfter(stoppedMillis)) {
+            batch.add(time, value);
+        }
     }
 
     /** Adds the series about the scrape; all are stale markers if {@code up} is one. */
@@ -343,10 +356,10 @@ public final class Scrape {
             figures.put("scrape_sample_limit", target.options().limits().samples());
             figures.put("scrape_body_size_bytes", counts.bytes);
         }
-        batch.exempt().derived();
+        batch.exempt();
         figures.forEach((name, value) -> {
             batch.series(target.labels().with(Labels.METRIC, name));
-            batch.add(time, Series.isStale(up) ? Series.STALE_MARKER : value.doubleValue());
+            add(batch, time, Series.isStale(up) ? Series.STALE_MARKER : value.doubleValue());
         });
         counts = new Counts();
     }

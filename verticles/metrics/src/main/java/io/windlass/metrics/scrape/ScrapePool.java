@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,8 +59,7 @@ public final class ScrapePool {
             Discovery discovery,
             Semaphore places,
             Supplier<TargetShare> share,
-            BooleanSupplier isCutOff,
-            BooleanSupplier isReplaced) {}
+            NodeStanding standing) {}
 
     /**
      * The targets of a job.
@@ -119,7 +117,7 @@ public final class ScrapePool {
      */
     synchronized void stop(boolean isHandedOver) {
         watches.clear();
-        scrapers.values().forEach(scraper -> scraper.stop(isHandedOver));
+        scrapers.values().forEach(scraper -> scraper.stop(isHandedOver, 0));
         shared.places().release(scrapers.size());
         scrapers.clear();
         selection = new Selection();
@@ -250,9 +248,10 @@ public final class ScrapePool {
         followMoves(wanted.keySet());
         // A source that has not answered yet may have the targets of the one that it replaces.
         boolean isComplete = knowsAllSources();
+        long longest = all.values().stream().mapToLong(Target::intervalMillis).reduce(0, Math::max);
         for (Identity known : List.copyOf(scrapers.keySet())) {
             if (!wanted.containsKey(known) && (isComplete || all.containsKey(known))) {
-                scrapers.remove(known).stop(all.containsKey(known));
+                scrapers.remove(known).stop(all.containsKey(known), longest);
                 shared.places().release();
             }
         }
@@ -261,8 +260,7 @@ public final class ScrapePool {
             if (scrapers.containsKey(identity)) {
                 scrapers.get(identity).change(target);
             } else if (shared.places().tryAcquire()) {
-                Scraper scraper =
-                        new Scraper(shared.around(), target, this::page, shared.isCutOff(), shared.isReplaced());
+                Scraper scraper = new Scraper(shared.around(), target, this::page, shared.standing());
                 scrapers.put(identity, scraper);
                 scraper.start();
             } else {

@@ -15,7 +15,7 @@ import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,13 +32,18 @@ public final class Scraper {
     /** Takes the offsets of targets with similar labels apart. */
     private static final long SPREAD = 0x9E37_79B9L;
 
+    /** A time-out that comes this late shows that the node stood still. */
+    private static final long STALLED_MILLIS = 1_000;
+
+    /** Queries drop a series after twice this time, even without a marker. */
+    private static final long ENDING_INTERVAL_MILLIS_MAX = 150_000;
+
     private static final String UNKNOWN = "unknown";
 
     private final Surroundings around;
     private final Fetch fetch;
     private final Scrape scrape;
-    private final BooleanSupplier isCutOff;
-    private final BooleanSupplier isReplaced;
+    private final NodeStanding node;
     private Future<Void> running = Future.succeededFuture();
     private volatile boolean isStopped;
     private long timer = -1;
@@ -69,7 +74,7 @@ public final class Scraper {
     /**
      * The last scrape.
      *
-     * @param health {@code up} or {@code down}; {@code unknown} before the first, and if the node lacked memory
+     * @param health {@code up} or {@code down}; {@code unknown} before the first, and after the node's own trouble
      * @param error empty if there was none
      */
     public record State(String health, String error, long startMillis, long tookMillis) {
@@ -78,9 +83,8 @@ public final class Scraper {
         }
     }
 
-    Scraper(Surroundings around, Target target, Fetch fetch, BooleanSupplier isCutOff, BooleanSupplier isReplaced) {
-        this.isReplaced = isReplaced;
-        this.isCutOff = isCutOff;
+    Scraper(Surroundings around, Target target, Fetch fetch, NodeStanding node) {
+        this.node = node;
         this.around = around;
         this.fetch = fetch;
         this.scrape = new Scrape(target, around.metadata());
@@ -122,27 +126,34 @@ public final class Scraper {
     }
 
     /**
-     * Scrapes no more.
+     * Scrapes no more. As in Prometheus, the series end at the time of the next scrape, but their markers are written
+     * another interval later. So a target with other labels has begun by then.
      *
      * @param isHandedOver whether another node goes on, so that no series has ended
+     * @param successorMillis the longest interval of the targets that may replace this one
      */
-    void stop(boolean isHandedOver) {
+    void stop(boolean isHandedOver, long successorMillis) {
         cancel();
+        long now = around.clock().getAsLong();
+        long interval = Math.min(ENDING_INTERVAL_MILLIS_MAX, Math.max(successorMillis, target().intervalMillis()));
         Callable<Void> end = () -> {
             SampleStore store = around.stores().of(target().tenant());
             if (isHandedOver) {
                 scrape.handedOver(store);
             } else {
-                scrape.ended(store, around.clock().getAsLong());
+                scrape.ended(store, now, now + interval);
             }
             return null;
         };
-        if (isHandedOver) {
-            // The other node begins with the next scrape, so the one that is under way counts.
-            around.context().runOnContext(now -> running.onComplete(done -> keep(end)));
-        } else {
-            keep(end);
-        }
+        // The scrape that is under way counts.
+        around.context()
+                .runOnContext(stop -> pause(isHandedOver ? 0 : 2 * interval + interval / 10)
+                        .transform(over -> running)
+                        .onComplete(done -> keep(end)));
+    }
+
+    private Future<?> pause(long millis) {
+        return millis > 0 ? around.vertx().timer(millis) : Future.succeededFuture();
     }
 
     /** Begins no further scrape, and leaves the series as they are. */
@@ -169,25 +180,25 @@ public final class Scraper {
     }
 
     private void scrape(long due) {
-        if (isReplaced.getAsBoolean()) {
+        if (node.isReplaced.getAsBoolean()) {
             waitForNext();
             return;
         }
         long now = around.clock().getAsLong();
         long start = Math.abs(now - due) <= LATE_MILLIS ? due : now;
         Arrival arrival = around.stores().room().arrival(target().tenant());
-        boolean wasCutOff = isCutOff.getAsBoolean();
+        boolean wasCutOff = node.isCutOff;
         running = fetch.page(target(), arrival)
                 .transform(done -> {
                     long took = around.clock().getAsLong() - now;
                     if (done.succeeded()) {
                         return keep(() -> succeeded(done.result(), start, took, arrival));
                     }
-                    if (isStopped || wasCutOff || isCutOff.getAsBoolean()) {
-                        return Future.<Void>succeededFuture();
-                    }
                     // At its scheduled time, a failure is never newer than the success of another node.
-                    return keep(() -> failed(done.cause(), Math.min(due, start), took));
+                    return pause(Math.min(node.noticeMillis, target().intervalMillis() / 2) - took)
+                            .compose(over -> isStopped || wasCutOff || node.isCutOff
+                                    ? Future.<Void>succeededFuture()
+                                    : keep(() -> failed(done.cause(), Math.min(due, start), took)));
                 })
                 .onComplete(done -> arrival.close())
                 .onComplete(done -> around.context().runOnContext(next -> waitForNext()));
@@ -204,14 +215,22 @@ public final class Scraper {
     }
 
     private Void failed(Throwable why, long start, long took) throws IOException {
-        if (why instanceof NoRoomException full && !full.isOfDisk()) {
-            // The target has answered, so its alerts must neither fire nor resolve.
-            state = new State(UNKNOWN, why.getMessage(), start, took);
+        boolean hasStalled = why instanceof TimeoutException && took > target().timeoutMillis() + STALLED_MILLIS;
+        String error = hasStalled ? "the node stood still during the scrape" : String.valueOf(why.getMessage());
+        if (hasStalled || why instanceof NoRoomException || lacksSockets(why)) {
+            // The trouble is the node's, so the alerts of the target must neither fire nor resolve.
+            state = new State(UNKNOWN, error, start, took);
             return null;
         }
-        state = new State("down", String.valueOf(why.getMessage()), start, took);
+        state = new State("down", error, start, took);
         scrape.failed(around.stores().of(target().tenant()), start, took);
         return null;
+    }
+
+    /** Netty wraps the failure to open a socket, and the JDK names its reason only in words. */
+    private static boolean lacksSockets(Throwable why) {
+        return (why instanceof IOException && String.valueOf(why.getMessage()).contains("Too many open files"))
+                || (why.getCause() != null && lacksSockets(why.getCause()));
     }
 
     private Future<Void> keep(Callable<Void> work) {

@@ -21,25 +21,18 @@ import java.util.stream.Stream;
 public final class Scrapes {
 
     private final int targetsMax;
+    private final NodeStanding standing = new NodeStanding();
     private final ScrapePool.Shared shared;
     private final Map<Integer, TenantJobs> tenants = new ConcurrentHashMap<>();
     private final List<Scraper> own = new CopyOnWriteArrayList<>();
     private volatile TargetShare share = TargetShare.ALL;
-    private volatile boolean isCutOff;
-    private volatile BooleanSupplier isReplaced = () -> false;
 
     /** Starts without targets; each of up to {@code targetsMax} takes a socket. */
     public Scrapes(Scraper.Surroundings around, ScrapeClient client, DnsDiscovery dns, int targetsMax) {
         this.targetsMax = targetsMax;
         Discovery discovery = new Discovery(around, client, dns);
-        this.shared = new ScrapePool.Shared(
-                around,
-                client,
-                discovery,
-                new Semaphore(targetsMax),
-                () -> share,
-                () -> isCutOff,
-                () -> isReplaced.getAsBoolean());
+        this.shared =
+                new ScrapePool.Shared(around, client, discovery, new Semaphore(targetsMax), () -> share, standing);
     }
 
     /** The reason why {@code tenant} may not name the files that {@code job} has. */
@@ -62,7 +55,7 @@ public final class Scrapes {
 
     /** Scrapes a target that no job has, until the node stops. */
     public void always(Target target, Scraper.Fetch fetch) {
-        Scraper scraper = new Scraper(shared.around(), target, fetch, () -> false, () -> false);
+        Scraper scraper = new Scraper(shared.around(), target, fetch, new NodeStanding());
         own.add(scraper);
         scraper.start();
     }
@@ -84,7 +77,7 @@ public final class Scrapes {
 
     /** A node that reaches neither a majority nor the outside store records no target as down. */
     public void cutOff(boolean isNow) {
-        isCutOff = isNow;
+        standing.isCutOff = isNow;
     }
 
     /**
@@ -93,7 +86,12 @@ public final class Scrapes {
      * @param isOtherLeading is called on an event loop before each scrape
      */
     public void skipWhile(BooleanSupplier isOtherLeading) {
-        isReplaced = isOtherLeading;
+        standing.isReplaced = isOtherLeading;
+    }
+
+    /** Stores a failure only this long after the start of its scrape, when the node knows whether it still leads. */
+    public void delayFailures(long millis) {
+        standing.noticeMillis = millis;
     }
 
     /** Another node goes on with all jobs: their series have not ended. */

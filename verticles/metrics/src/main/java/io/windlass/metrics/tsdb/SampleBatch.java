@@ -23,7 +23,7 @@ public final class SampleBatch {
     private final boolean isOwn;
     private final BitSet late = new BitSet();
     private int exemptFrom;
-    private int derivedFrom = Integer.MAX_VALUE;
+    private boolean isDerived;
     private boolean hasRetired;
     private StoredSeries[] series = new StoredSeries[256];
     private long[] times = new long[256];
@@ -85,6 +85,11 @@ public final class SampleBatch {
         if (previous != null) {
             previous.successor = current.orElse(null);
         }
+    }
+
+    /** Whether the current series is known to have a later sample. */
+    public boolean hasSampleAfter(long timeMillis) {
+        return current.isPresent() && current.get().last > timeMillis;
     }
 
     /** Counts a series that cannot be stored as one refused sample. */
@@ -157,18 +162,14 @@ public final class SampleBatch {
         return this;
     }
 
-    /** Marks all further samples as this node's view of others: results of rules, and reports of scrapes. */
+    /** Marks the samples as this node's view, which only a leader publishes: results of rules, and failed scrapes. */
     public SampleBatch derived() {
-        derivedFrom = isOwn ? derivedFrom : Math.min(derivedFrom, size);
+        isDerived = !isOwn;
         return this;
     }
 
-    public boolean hasDerived() {
-        return derivedFrom < Integer.MAX_VALUE;
-    }
-
-    boolean isDerived(int index) {
-        return index >= derivedFrom;
+    boolean isDerived() {
+        return isDerived;
     }
 
     boolean isExempt(int index) {

@@ -28,14 +28,13 @@ final class SampleReading {
      *
      * @param all the blocks of the store, in the order in which their samples came
      * @param budget counts samples before they are loaded
-     * @param hasTotals whether rollups come with their totals, or as plain samples
      */
-    SampleReading(List<SampleBlock> all, long fromMillis, long toMillis, SampleBudget budget, boolean hasTotals) {
+    SampleReading(List<SampleBlock> all, long fromMillis, long toMillis, SampleBudget budget) {
         this.fromMillis = Math.max(fromMillis, Long.MIN_VALUE / 2);
         this.toMillis = Math.min(toMillis, Long.MAX_VALUE / 2);
         this.source = all;
         this.budget = budget;
-        this.margin = hasTotals && new RollupMerge(touched(0)).hasRollups() ? AROUND_MILLIS : 0;
+        this.margin = new RollupMerge(touched(0)).hasRollups() ? AROUND_MILLIS : 0;
         this.blocks = touched(margin);
         this.rollups = new RollupMerge(blocks);
     }
@@ -54,23 +53,26 @@ final class SampleReading {
 
     /** Cursors over the samples in memory that {@link #read} needs. Called under the lock. */
     List<ChunkCursor> view(StoredSeries series) {
-        return series.view(fromMillis - margin, toMillis + margin);
+        List<ChunkCursor> cursors = series.view(fromMillis - margin, toMillis + margin);
+        series.viewUnconfirmed(cursors);
+        return cursors;
     }
 
-    /** The samples of a series; empty if it has none. */
-    Optional<Series> read(StoredSeries series, List<ChunkCursor> head) {
+    /** The samples of a series up to {@code lastMillis}; empty if it has none. */
+    Optional<Series> read(StoredSeries series, List<ChunkCursor> head, long lastMillis) {
+        long end = Math.min(lastMillis, toMillis + margin);
         if (margin > 0) {
-            SampleList all = rollups.read(series.id, blocks, head, fromMillis - margin, toMillis + margin, budget);
+            SampleList all = rollups.read(series.id, blocks, head, fromMillis - margin, end, budget);
             // The count of a native histogram decides which samples of the other parts are used.
             long around = series.isPart && !HistogramParts.isCount(series.labels) ? margin : 0;
             return new RollupLinks(all, rollups).within(series.labels, fromMillis - around, toMillis + around);
         }
         samples.clear();
         for (SampleBlock block : blocks) {
-            block.chunks(series.id).readAll(fromMillis, toMillis, budget, samples);
+            block.chunks(series.id).readAll(fromMillis, end, budget, samples);
         }
         for (ChunkCursor chunks : head) {
-            chunks.readAll(fromMillis, toMillis, budget, samples);
+            chunks.readAll(fromMillis, end, budget, samples);
         }
         samples.order();
         return samples.size() == 0 ? Optional.empty() : Optional.of(samples.toSeries(series.labels));

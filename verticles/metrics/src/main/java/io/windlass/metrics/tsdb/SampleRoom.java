@@ -28,8 +28,10 @@ public final class SampleRoom {
     /** The memory of all {@link Conflicts}. */
     final MemoryPool conflicts;
 
-    /** The memory of all {@link RetractedSamples}. */
-    final MemoryPool retracted;
+    /** The memory of all {@link UnconfirmedSamples}. */
+    final MemoryPool unconfirmed;
+
+    volatile BooleanSupplier isLeading = () -> true;
 
     private final SystemMemory memory;
     private final MemoryPool all;
@@ -56,7 +58,7 @@ public final class SampleRoom {
         this.caches = all.share(all.limit());
         this.arriving = all.share(2 * floor, all.limit() / 2);
         this.conflicts = newBuffers();
-        this.retracted = newBuffers();
+        this.unconfirmed = newBuffers();
         this.hasDiskRoom = hasDiskRoom;
     }
 
@@ -68,6 +70,11 @@ public final class SampleRoom {
     /** Lets the stores pass new samples to their listeners, and keep neither them nor their series. */
     public void keepNoSamples() {
         keepsSamples = false;
+    }
+
+    /** Keeps derived samples as {@link UnconfirmedSamples} unless this node leads. */
+    public void publishWhile(BooleanSupplier isNodeLeading) {
+        isLeading = isNodeLeading;
     }
 
     public boolean keepsSamples() {

@@ -5,23 +5,21 @@ import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Matcher;
-import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.block.BlockName;
 import io.windlass.metrics.tsdb.block.Blocks;
 import io.windlass.metrics.tsdb.block.SampleBlock;
 import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -47,7 +45,8 @@ public final class SampleStore implements SampleSource, Closeable {
     private final StoreReader reader;
     private final StoreEditor editor;
     private final StoreCatchUp catchUp;
-    private final DerivedSeries derived = new DerivedSeries();
+
+    private final UnconfirmedSamples unconfirmed;
     private volatile Consumer<SampleBatch> hearer = batch -> {};
     private long cleanedOn;
 
@@ -66,6 +65,7 @@ public final class SampleStore implements SampleSource, Closeable {
         this.clock = clock;
         this.room = room;
         this.memory = room.newMemory(tenant);
+        this.unconfirmed = new UnconfirmedSamples(this, lock);
         this.retention = new RetentionFile(directory, usual);
         this.blocks = Blocks.open(directory);
         // A full disk fails every attempt to open, and none may leave anything behind.
@@ -86,7 +86,7 @@ public final class SampleStore implements SampleSource, Closeable {
         }
         this.keeping = new Compactor(blocks, catalog::kinds, Compactor.JOINED_BYTES_MAX);
         this.reader = new StoreReader(lock, catalog, blocks);
-        this.editor = new StoreEditor(keeping, head, reader, new Conflicts(room.conflicts));
+        this.editor = new StoreEditor(keeping, head, reader, new Conflicts(room.conflicts), unconfirmed);
         this.catchUp = new StoreCatchUp(directory, this, retention, reader, catalog, head, editor);
         room.opened(head);
     }
@@ -157,7 +157,7 @@ public final class SampleStore implements SampleSource, Closeable {
                 return new SampleBatch.Outcome(batch.size(), 0, 0, batch.refused());
             }
             long now = clock.getAsLong();
-            return append(batch, now - retention().millis(), now + FUTURE_MILLIS, false, false);
+            return append(batch, now - retention().millis(), now + FUTURE_MILLIS, false);
         } finally {
             hearer.accept(batch);
         }
@@ -169,14 +169,15 @@ public final class SampleStore implements SampleSource, Closeable {
      * @param mayWin whether they replace the stored values that they beat; see {@link Conflicts}
      */
     public SampleBatch.Outcome addCopies(SampleBatch batch, boolean mayWin) {
-        return append(batch, 0, Long.MAX_VALUE, true, mayWin);
+        return append(batch, 0, Long.MAX_VALUE, mayWin);
     }
 
-    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest, boolean isCopy, boolean mayWin) {
+    private SampleBatch.Outcome append(SampleBatch batch, long oldest, long newest, boolean mayWin) {
         Map<StoredSeries, SampleList> rivals = new HashMap<>();
         long now = clock.getAsLong();
         long rawFrom = firstRawDay() * BlockName.DAY_MILLIS;
         boolean isOwn = batch.isOwn();
+        boolean isConfirmed = !batch.isDerived() || room.isLeading.getAsBoolean();
         int all = batch.size();
         int outside = 0;
         int refused = 0;
@@ -201,11 +202,15 @@ public final class SampleStore implements SampleSource, Closeable {
                 }
                 if (series.isEmpty() || !catalog.admit(series.get(), time, value, now, batch.isExempt(i))) {
                     refused++;
+                    continue;
+                }
+                if (!isLate && !catalog.mayHaveHad(series.get(), time)) {
+                    reader.snapshots.note(series.get(), time);
+                }
+                if (!isConfirmed) {
+                    unconfirmed.add(series.get(), time, value);
                 } else if (head.add(series.get(), time, value, isOwn)) {
                     batch.add(series.get(), time, value, isLate);
-                    if (!isCopy) {
-                        derived.note(series.get(), batch.isDerived(i));
-                    }
                 }
             }
         }
@@ -317,28 +322,25 @@ public final class SampleStore implements SampleSource, Closeable {
      * Deletes the samples of the series that pass all matchers, and frees their disk and memory.
      */
     public void delete(List<Matcher> matchers, long fromMillis, long toMillis) throws IOException {
-        BitSet series = new BitSet();
-        List<Matcher> spelled = matchers.stream().map(Matcher::asSpelled).toList();
-        try (SelectedSeries selected = catalog.select(spelled, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
-            selected.forEach(one -> series.set(one.id));
-        }
-        editor.erase(new Erasure(series, fromMillis, toMillis));
+        editor.erase(catalog, matchers, fromMillis, toMillis);
     }
 
-    BitSet takeDerived() {
-        synchronized (lock) {
-            return derived.take();
-        }
+    public UnconfirmedSamples unconfirmed() {
+        return unconfirmed;
+    }
+
+    @Override
+    public <T> T isolated(Function<SampleSource, T> query) {
+        return reader.isolated(query);
     }
 
     @Override
     public void read(
             List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> each) {
-        try {
-            reader.read(matchers, fromMillis, toMillis, budget, each);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        isolated(snapshot -> {
+            snapshot.read(matchers, fromMillis, toMillis, budget, each);
+            return null;
+        });
     }
 
     /**

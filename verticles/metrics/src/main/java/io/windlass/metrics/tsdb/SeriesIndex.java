@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  */
 final class SeriesIndex {
     /** The memory of a series beside its labels: its objects, its entry in the map, and a short head. */
-    private static final int SERIES_BYTES = SeriesMemory.objects(208) + SeriesHead.PREPAID_BYTES;
+    private static final int SERIES_BYTES = SeriesMemory.objects(216) + SeriesHead.PREPAID_BYTES;
 
     /** The memory of a distinct label name, or of a histogram part's entry in its whole. */
     private static final int MAP_BYTES = SeriesMemory.objects(216);

@@ -41,7 +41,6 @@ public final class StoreCatchUp {
     private final StoreHead head;
     private final SampleRoom room;
     private final StoreEditor editor;
-    private final RetractedSamples retracted;
 
     StoreCatchUp(
             Path directory,
@@ -59,42 +58,15 @@ public final class StoreCatchUp {
         this.head = head;
         this.room = store.room;
         this.editor = editor;
-        this.retracted = new RetractedSamples(store, reader, catalog, room.retracted);
     }
 
     /** Deletes samples, and keeps a tombstone that spares those of later times. */
     public synchronized void delete(Tombstone asked) throws IOException {
         long newest = Math.max(asked.atMillis(), newest(asked).orElse(0));
-        retracted.delete(asked);
+
         store.delete(asked.matchers(), asked.fromMillis(), asked.toMillis());
         save(tombstones(List.of(new Tombstone(
                 asked.atMillis(), asked.selector(), asked.fromMillis(), Math.min(newest, asked.toMillis())))));
-    }
-
-    /**
-     * Deletes the derived series from a time on. It leaves no tombstone, so they can be fetched again.
-     *
-     * @param refetch runs if samples may have been deleted, also after a failure
-     */
-    public synchronized void retract(long fromMillis, Runnable refetch) throws IOException {
-        BitSet series = store.takeDerived();
-        if (!series.isEmpty()) {
-            try {
-                retracted.hold(series, fromMillis);
-                editor.erase(new BlockMerge.Erasure(series, fromMillis, Long.MAX_VALUE));
-            } finally {
-                refetch.run();
-            }
-        }
-    }
-
-    /**
-     * Puts back the retracted samples about targets that only this node has reached, once it has those of the leader.
-     *
-     * @param onStored runs whenever samples have returned
-     */
-    public synchronized void restore(Runnable onStored) {
-        retracted.restore(onStored);
     }
 
     /** Whether values of other nodes have won, and are not on the disk yet. */
@@ -164,11 +136,8 @@ public final class StoreCatchUp {
         Set<Tombstone> known = tombstones(List.of());
         Set<Tombstone> all = tombstones(theirs);
         for (Tombstone one : all) {
-            if (!known.contains(one)) {
-                retracted.delete(one);
-                if (newest(one).isPresent()) {
-                    store.delete(one.matchers(), one.fromMillis(), one.toMillis());
-                }
+            if (!known.contains(one) && newest(one).isPresent()) {
+                store.delete(one.matchers(), one.fromMillis(), one.toMillis());
             }
         }
         if (!known.containsAll(all)) {

@@ -1,8 +1,12 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 
 /** Deletes and replaces stored samples: it seals the head, and rewrites blocks. Thread-safe. */
@@ -14,20 +18,35 @@ final class StoreEditor {
     private final StoreHead head;
     private final StoreReader reader;
     private final Conflicts conflicts;
+    private final UnconfirmedSamples unconfirmed;
     private volatile long resolvedAt;
 
-    StoreEditor(Compactor keeping, StoreHead head, StoreReader reader, Conflicts conflicts) {
+    StoreEditor(
+            Compactor keeping,
+            StoreHead head,
+            StoreReader reader,
+            Conflicts conflicts,
+            UnconfirmedSamples unconfirmed) {
         this.keeping = keeping;
         this.head = head;
         this.reader = reader;
         this.conflicts = conflicts;
+        this.unconfirmed = unconfirmed;
     }
 
     Conflicts conflicts() {
         return conflicts;
     }
 
-    void erase(Erasure erasure) throws IOException {
+    void erase(SeriesCatalog catalog, List<Matcher> matchers, long fromMillis, long toMillis) throws IOException {
+        BitSet series = new BitSet();
+        List<Matcher> spelled = matchers.stream().map(Matcher::asSpelled).toList();
+        try (SelectedSeries selected = catalog.select(spelled, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
+            selected.forEach(one -> series.set(one.id));
+        }
+        Erasure erasure = new Erasure(series, fromMillis, toMillis);
+        unconfirmed.erase(erasure);
+
         synchronized (keeping) {
             try {
                 head.seal();

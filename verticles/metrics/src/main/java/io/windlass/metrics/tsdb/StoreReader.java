@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;
@@ -11,6 +12,7 @@ import io.windlass.metrics.tsdb.block.SampleBlock;
 import io.windlass.metrics.tsdb.chunk.ChunkCursor;
 import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -27,6 +29,7 @@ final class StoreReader {
     /** The memory of a histogram's part beside its labels, while its whole waits to be read. */
     private static final int PART_BYTES = 256;
 
+    final Snapshots snapshots = new Snapshots();
     private final Object lock;
     private final SeriesCatalog catalog;
     private final Blocks blocks;
@@ -40,21 +43,25 @@ final class StoreReader {
     /** Reads one series after the other, and holds no lock in between. */
     private final class Scan {
         private final Function<List<SampleBlock>, SampleReading> readings;
+        private final long snapshot;
         private SampleReading reading;
 
-        Scan(long fromMillis, long toMillis, SampleBudget budget, boolean hasTotals) {
-            this.readings = all -> new SampleReading(all, fromMillis, toMillis, budget, hasTotals);
+        Scan(long snapshot, long fromMillis, long toMillis, SampleBudget budget) {
+            this.snapshot = snapshot;
+            this.readings = all -> new SampleReading(all, fromMillis, toMillis, budget);
             this.reading = readings.apply(blocks.all());
         }
 
         Optional<Series> read(StoredSeries series) {
             return blocks.reading(() -> {
                 List<ChunkCursor> head;
+                long lastMillis;
                 synchronized (lock) {
+                    lastMillis = Snapshots.lastMillis(series, snapshot);
                     reading = reading.isOf(blocks.all()) ? reading : readings.apply(blocks.all());
                     head = reading.view(series);
                 }
-                return reading.read(series, head);
+                return reading.read(series, head, lastMillis);
             });
         }
 
@@ -65,9 +72,36 @@ final class StoreReader {
         }
     }
 
-    void read(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader)
+    /** See {@link SampleSource#isolated}. */
+    <T> T isolated(Function<SampleSource, T> query) {
+        long snapshot;
+        synchronized (lock) {
+            snapshot = snapshots.open();
+        }
+        try {
+            return query.apply((matchers, from, to, budget, reader) -> {
+                try {
+                    read(snapshot, matchers, from, to, budget, reader);
+                } catch (IOException failure) {
+                    throw new UncheckedIOException(failure);
+                }
+            });
+        } finally {
+            synchronized (lock) {
+                snapshots.close(snapshot);
+            }
+        }
+    }
+
+    private void read(
+            long snapshot,
+            List<Matcher> matchers,
+            long fromMillis,
+            long toMillis,
+            SampleBudget budget,
+            Consumer<Series> reader)
             throws IOException {
-        Scan scan = new Scan(fromMillis, toMillis, budget, true);
+        Scan scan = new Scan(snapshot, fromMillis, toMillis, budget);
         try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, budget)) {
             Map<Labels, List<StoredSeries>> histograms = histograms(selected);
             selected.forEach(series -> {

@@ -25,6 +25,12 @@ final class StoredSeries {
     /** Samples that are being written to a block. */
     SeriesHead sealed;
 
+    /** Its {@link UnconfirmedSamples}, or null. */
+    SeriesHead unconfirmed;
+
+    /** The newest change that running queries must not see, or null. */
+    Snapshots.Change change;
+
     /** Whether the series was removed from the index and must be looked up again. */
     boolean isGone;
 
@@ -69,13 +75,14 @@ final class StoredSeries {
 
     /** Whether it has samples that no block has. */
     boolean isHeld() {
-        return head != null || sealed != null;
+        return head != null || sealed != null || unconfirmed != null;
     }
 
     /** Whether it may have samples of a range of time in memory. */
     boolean isHeld(long fromMillis, long toMillis) {
         return (head != null && head.touches(fromMillis, toMillis))
-                || (sealed != null && sealed.touches(fromMillis, toMillis));
+                || (sealed != null && sealed.touches(fromMillis, toMillis))
+                || (unconfirmed != null && unconfirmed.touches(fromMillis, toMillis));
     }
 
     /** Cursors over its samples in memory, which stay valid outside the lock. */
@@ -88,5 +95,11 @@ final class StoredSeries {
             head.view(cursors);
         }
         return cursors;
+    }
+
+    void viewUnconfirmed(List<ChunkCursor> cursors) {
+        if (unconfirmed != null) {
+            unconfirmed.view(cursors);
+        }
     }
 }

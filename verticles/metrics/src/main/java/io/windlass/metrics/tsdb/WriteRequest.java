@@ -32,6 +32,9 @@ public final class WriteRequest {
     /** The samples that are stored together, so that a long message needs no long batch. */
     private static final int SLICE_SAMPLES = 4_096;
 
+    /** The same for the copies of a batch, each of which a replica shows whole. A peer link takes this much. */
+    private static final int COPY_BYTES = 12 << 20;
+
     private static final int METADATA = 0x1A;
     private static final int SYMBOL = 0x22;
     private static final int SERIES_2 = 0x2A;
@@ -163,17 +166,21 @@ public final class WriteRequest {
 
     /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
     public static void write(SampleBatch batch, Consumer<byte[]> messages) {
-        write(batch, new BitSet(), messages);
+        write(batch, new BitSet(), MESSAGE_BYTES, messages);
     }
 
-    /** The same, without the samples at the indexes {@code omitted}. */
-    public static void write(SampleBatch batch, BitSet omitted, Consumer<byte[]> messages) {
+    /** The same for replicas, without the {@linkplain SampleBatch#losers losers}. */
+    public static void copy(SampleBatch batch, Consumer<byte[]> messages) {
+        write(batch, batch.losers(), COPY_BYTES, messages);
+    }
+
+    private static void write(SampleBatch batch, BitSet omitted, int bytes, Consumer<byte[]> messages) {
         int last = omitted.previousClearBit(batch.size() - 1);
         WriteRequestBuilder writer = new WriteRequestBuilder();
         for (int i = omitted.nextClearBit(0); i <= last; i = omitted.nextClearBit(i + 1)) {
             writer.series(batch.series(i).key);
             writer.sample(batch.time(i), batch.value(i));
-            if (writer.length() > MESSAGE_BYTES || i == last) {
+            if (writer.length() > bytes || i == last) {
                 messages.accept(writer.finish());
             }
         }

@@ -34,7 +34,7 @@ class EvaluationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 15, 100, 3_600})
-    void aGapNeitherFiresNorResolves(int seconds) {
+    void aGapResolvesNothing(int seconds) {
         watched.set(1, "__name__", "failed");
         IntStream.range(0, 40).forEach(second -> count());
         rules(
@@ -43,9 +43,7 @@ class EvaluationTest {
                 "{alert: A, expr: r > 7}",
                 "{alert: B, expr: mean > 7}",
                 "{alert: C, expr: 'sum_over_time(failed[30s]) > 27'}",
-                "{alert: Low, expr: r < 7}",
-                "{alert: High, expr: 'rate(errors[12s]) > 13'}",
-                "{alert: Gone, expr: 'absent_over_time(errors[6s])'}");
+                "{alert: High, expr: 'rate(errors[12s]) > 13'}");
         IntStream.range(0, 20).forEach(second -> count());
         watched.pause("__name__", "errors");
         watched.outage(seconds);
@@ -56,11 +54,11 @@ class EvaluationTest {
         }
         watched.set(0, "__name__", "failed");
         watched.pass(20);
-        assertEquals(List.of("Low FIRING"), firing());
+        assertEquals(List.of(), firing());
     }
 
     @Test
-    void twoGapsInARowDelayOnlyTheAlertsWithoutNewSamples() {
+    void afterTwoGapsInARowARuleResolvesOnceAllItsSeriesAreBack() {
         rules("{alert: Down, expr: up == 0}");
         List<String> hosts = List.of("healed", "gone");
         hosts.forEach(host -> watched.set(0, "__name__", "up", "host", host));
@@ -73,13 +71,55 @@ class EvaluationTest {
         assertEquals(2, firing().size());
 
         watched.set(1, "__name__", "up", "host", "healed");
-        watched.pass(1);
-        assertEquals(1, firing().size());
         watched.set(0, "__name__", "up", "host", "new");
         watched.pass(1);
+        assertEquals(3, firing().size());
+
+        watched.set(0, "__name__", "up", "host", "gone");
+        watched.pass(1);
         assertEquals(2, firing().size());
-        watched.pass(300);
+    }
+
+    @Test
+    void aSeriesThatNeverReturnsDelaysTheEndOfItsAlertByFiveMinutes() {
+        rules("{alert: Down, expr: up == 0}");
+        watched.set(0, "__name__", "up");
+        watched.pass(5);
+        watched.pause("__name__", "up");
+        watched.outage(3_600);
+
+        watched.pass(299);
         assertEquals(1, firing().size());
+        watched.pass(1);
+        assertEquals(0, firing().size());
+    }
+
+    @Test
+    void aGapDelaysNoAlertOnARecordedRatio() {
+        rules("{record: r, expr: 'avg_over_time(failed[5m])'}", "{alert: Fails, expr: r > 1}");
+        watched.set(0, "__name__", "failed");
+        watched.pass(60);
+        watched.outage(35);
+        watched.pass(5);
+
+        watched.set(100, "__name__", "failed");
+        watched.pass(1);
+
+        assertEquals(List.of("Fails FIRING"), firing());
+    }
+
+    @Test
+    void aShortGapDoesNotDelayTheEndOfAnAlertOnTheNewestSample() {
+        rules("{alert: Down, expr: up == 0}");
+        watched.set(0, "__name__", "up");
+        watched.pass(10);
+        watched.outage(35);
+        watched.pass(1);
+
+        watched.set(1, "__name__", "up");
+        watched.pass(1);
+
+        assertEquals(List.of(), firing());
     }
 
     @Test
@@ -188,19 +228,21 @@ class EvaluationTest {
     }
 
     @Test
-    void aNodeThatLeadsAfterACutPagesOnlyForTargetsThatAreStillDown() {
-        for (int up : List.of(1, 0)) {
-            watched.set(up, "__name__", "up");
-            watched.pass(30);
-        }
-        watched.pause("__name__", "up");
+    void aNodeThatLeadsAfterACutKeepsTheAlertOfATargetUntilItHasScrapedIt() {
         rules("{alert: Down, expr: up == 0}");
-        watched.leadAfterACut(30);
-        watched.pass(10);
-        assertEquals(List.of(), firing());
-
         watched.set(0, "__name__", "up");
-        watched.pass(1);
+        watched.pass(30);
+        watched.isAlone = true;
+        watched.pass(30);
+        watched.unset("__name__", "up");
+        watched.isAlone = false;
+        watched.outage(3);
+
+        watched.pass(10);
         assertEquals(List.of("Down FIRING"), firing());
+
+        watched.set(1, "__name__", "up");
+        watched.pass(1);
+        assertEquals(List.of(), firing());
     }
 }

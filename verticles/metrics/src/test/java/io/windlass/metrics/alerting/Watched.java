@@ -213,12 +213,6 @@ final class Watched {
                 new TenantRules.Ports(0, new Store(), work -> work.accept(board), memory, new AlertMeters(), URL), now);
     }
 
-    /** Lets a node take over that was cut off for the last {@code seconds}. */
-    void leadAfterACut(int seconds) {
-        outage(0);
-        tenant.gap.doubt(now - seconds * 1_000L, now);
-    }
-
     List<Post> webhooks() {
         return posts;
     }
@@ -248,7 +242,9 @@ final class Watched {
 
     private void look() {
         values.forEach((labels, value) -> store(labels, now, Series.of(labels, now, value)));
-        tenant.gap.advance(now, isAlone);
+        if (isAlone) {
+            tenant.gap.extend(now);
+        }
         runs.addAll(tenant.follow(board, now));
         runs.removeIf(run -> !run.isCurrent());
         tenant.settle(board, now);

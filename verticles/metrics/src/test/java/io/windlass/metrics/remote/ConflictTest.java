@@ -123,7 +123,7 @@ class ConflictTest extends ThreeStores {
         nodes.get("b").copies.turn();
         byte[] state = sent.stream().reduce((first, next) -> next).orElseThrow().message();
         sent.clear();
-        nodes.get("a").copies.received("b", Arrays.copyOf(state, state.length - Long.BYTES));
+        nodes.get("a").copies.received("b", Arrays.copyOf(state, state.length - Long.BYTES - 1));
         write("b", START, 9);
         write("a", START, 1);
         nodes.get("a").copies.received("b", sent.remove().message());

@@ -33,7 +33,7 @@ abstract class ThreeStores {
     static final long HOUR = 3_600_000;
     static final byte PAGE = 3;
     static final List<String> NAMES = List.of("a", "b", "c");
-    static final List<Matcher> ALL = List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
+    static final List<Matcher> ALL = List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, Confirmation.ACTING));
 
     @TempDir
     Path directory;
@@ -45,6 +45,7 @@ abstract class ThreeStores {
     List<String> placed = List.of();
     Predicate<Sent> isLost = message -> false;
     String cutOff = "";
+    boolean isSplit;
     Optional<String> leader = Optional.empty();
     List<String> full = List.of();
     Map<String, Long> aheadMillis = Map.of();
@@ -63,7 +64,14 @@ abstract class ThreeStores {
             List<String> others =
                     NAMES.stream().filter(one -> !one.equals(name)).toList();
             holding = new SampleHolding(
-                    new ClusterPeers(name, others, ReplicaLink.NONE, PeerCalls.NONE, () -> leader, () -> placed), own);
+                    new ClusterPeers(
+                            name,
+                            others,
+                            ReplicaLink.NONE,
+                            PeerCalls.NONE,
+                            () -> leader.filter(one -> !cutOff.equals(name) || !one.equals(name)),
+                            () -> placed),
+                    own);
             LongSupplier clock = () -> now + aheadMillis.getOrDefault(name, 0L);
             SampleRoom room = new SampleRoom(PartMemory.alone("series", Long.MAX_VALUE), () -> !full.contains(name));
             stores = new SampleStores(own, 100, clock, room);
@@ -94,7 +102,7 @@ abstract class ThreeStores {
 
         @Override
         public boolean isReachable(String node) {
-            return nodes.containsKey(node) && !cutOff.equals(node) && !cutOff.equals(from);
+            return !isSplit && nodes.containsKey(node) && !cutOff.equals(node) && !cutOff.equals(from);
         }
 
         @Override

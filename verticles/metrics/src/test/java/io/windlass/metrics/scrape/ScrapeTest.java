@@ -83,13 +83,42 @@ class ScrapeTest {
         assertThrows(WireException.class, () -> page(1, "a 2\n<html>\n"));
         scrape.failed(store, NOW + 1_000, 5);
         page(2, "a 3\n");
-        scrape.ended(store, NOW + 3_000);
+        scrape.ended(store, NOW + 2_500, NOW + 3_000);
         // The answer to a request that was on its way.
         page(4, "a 5\n");
         scrape.failed(store, NOW + 5_000, 5);
 
         assertEquals(List.of("1.0", "stale", "3.0", "stale"), values("a"));
         assertEquals(List.of("1.0", "0.0", "1.0", "stale"), values("up"));
+    }
+
+    @Test
+    void aTargetThatHasComeBackBeforeItsMarkersDoesNotEnd() throws IOException {
+        page(0, "a 1\nb 1\n");
+        new Scrape(scrape.target(), new MetricMetadata(SampleRoom.unlimited().memory()))
+                .succeeded(store, new Scrape.Page("a 2\n", ""), NOW + 1_000, 5, Arrival.uncounted());
+
+        scrape.ended(store, NOW + 500, NOW + 1_500);
+
+        assertEquals(List.of("1.0", "2.0"), values("a"));
+        assertEquals(List.of("1.0", "1.0"), values("up"));
+        assertEquals(List.of("1.0", "stale"), values("b"));
+    }
+
+    @Test
+    void aNodeThatDoesNotLeadPublishesItsSuccessesButNotItsFailures() throws IOException {
+        SampleRoom room = SampleRoom.unlimited();
+        room.publishWhile(() -> false);
+        store.close();
+        store = new SampleStores(directory, 100, () -> NOW, room).of(0);
+        page(0, "a 1\n");
+        scrape.failed(store, NOW + 1_000, 5);
+        assertEquals(List.of("1.0", "0.0"), values("up"));
+
+        store.unconfirmed().publish(time -> true);
+
+        assertEquals(List.of("1.0"), values("up"));
+        assertEquals(List.of("1.0"), values("a"));
     }
 
     @Test

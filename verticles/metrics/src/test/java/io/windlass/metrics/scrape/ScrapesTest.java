@@ -337,6 +337,34 @@ class ScrapesTest {
     }
 
     @Test
+    void theSeriesOfARelabeledTargetEndAfterTheirSuccessorsHaveBegun() throws IOException {
+        String job = "{static_configs: [{targets: ['EXPORTER'], labels: {team: %s}}], scrape_interval: %s}";
+        follow(0, job.formatted("ops", "100ms"));
+        Await.until(() -> stored("a").size() == 1);
+
+        follow(0, job.formatted("platform", "1s"));
+        Series old = Await.until(() -> stored("a{team='ops'}").get(0), ScrapesTest::hasEnded);
+
+        assertTrue(stored("a{team='platform'}").get(0).time(0) <= old.time(old.size() - 1) + 500);
+    }
+
+    private static boolean hasEnded(Series series) {
+        return Series.isStale(series.value(series.size() - 1));
+    }
+
+    @Test
+    void aTimeOutAfterTheNodeHasStoodStillLeavesTheTargetAlone() throws InterruptedException, IOException {
+        follow(0, "{targets: ['EXPORTER'], metrics_path: /slow, interval_seconds: 1}");
+        slow.take();
+        aheadMillis = 5_000;
+
+        slow.take();
+
+        assertEquals(List.of(), stored("up"));
+        assertEquals(Map.of("shop", "the node stood still during the scrape"), scrapes.unscraped(0, Optional.empty()));
+    }
+
+    @Test
     void targetsGoOnUntilTheirNewSourceHasAnswered() throws InterruptedException {
         follow(0, "targets: [a, b]\n" + PROBING);
         List<Scraper> before = pool(0).active();
