@@ -192,11 +192,11 @@ class ReleasedDataIT {
     @Tag("release")
     @ParameterizedTest
     @CsvSource({
-        "1, 2026-12-26 07:00:00",
-        "2, 2026-12-26 07:00:00",
-        "3, 2026-12-29 05:30:00",
-        "4, 2026-12-31 09:00:00",
-        "5, 2027-01-03 18:15:00"
+        "1, 2026-12-26T07:00:00Z",
+        "2, 2026-12-26T07:00:00Z",
+        "3, 2026-12-29T05:30:00Z",
+        "4, 2026-12-31T09:00:00Z",
+        "5, 2027-01-03T18:15:00Z"
     })
     void itReadsTheSameAfterASplitAndTakesNewTransfers(String format, String time) throws Exception {
         JsonNode answers = open("/released/format-" + format);
