@@ -1,5 +1,8 @@
 package io.windlass.server.it.access;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.WallClock;
 import java.io.IOException;
@@ -8,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Credentials on a node whose system's clock steps. */
+/** Credentials and dates on a node whose system's clock steps. */
 class SteppedClockIT {
     private static final String CONFIRM = "/v1/cluster/clock";
     private static final String ACCOUNTS = "/v1/accounts";
@@ -52,6 +55,30 @@ class SteppedClockIT {
                     .expect(200);
 
             key.get(ACCOUNTS).expect(401);
+        }
+    }
+
+    @Test
+    void aDelayedMessageWaitsForItsDateWhileTheLogIsAhead() throws IOException {
+        try (KeyedNode node = new KeyedNode(data, launch -> launch.at(clock))) {
+            Client http = node.owner();
+            String message = "{\"messages\":[{\"value\":\"v\",\"deliver_at\":\"%s\"}]}"
+                    .formatted(clock.now().plus(Duration.ofDays(1)));
+            step(MONTH);
+            http.post(CONFIRM, "").expect(200);
+            http.put("/v1/topics/jobs", "{\"partitions\":1}").expect(201);
+            step(MONTH.negated());
+            http.post(CONFIRM, "").expect(200);
+
+            assertTrue(http.post("/v1/topics/jobs/messages", message)
+                    .expect(200)
+                    .body()
+                    .contains("\"offset\":null"));
+
+            step(Duration.ofDays(2));
+            http.post(CONFIRM, "").expect(200);
+            Await.untilAsserted(
+                    () -> http.get("/v1/topics/jobs/partitions/0/messages").has("/messages/0/value", "v"));
         }
     }
 

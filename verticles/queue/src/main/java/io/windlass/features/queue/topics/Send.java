@@ -34,6 +34,9 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
 
     private static final int HEAD_BYTES = 256;
 
+    /** A log that has passed a time by more than this, while the node's clock has not, is ahead. */
+    private static final long AHEAD_NANOS = 1_000_000_000L;
+
     /**
      * Messages for one partition.
      *
@@ -44,6 +47,14 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     public record Part(int partition, Optional<Id128> id, long deliverAtNanos, List<Integer> indexes, Batch batch) {
         int content(Topics state) {
             return id.isPresent() && state.deliveries.isRevised() ? UsedId.contentOf(batch) : 0;
+        }
+
+        /** Whether its time is to come. Its timestamp is that time, or the node's clock if that was later. */
+        private boolean isEarly(long logNanos) {
+            return deliverAtNanos > logNanos
+                    || (deliverAtNanos > 0
+                            && deliverAtNanos < logNanos - AHEAD_NANOS
+                            && batch.maxTimestampMillis() == deliverAtNanos / BatchLocation.NANOS_PER_MILLI);
         }
 
         /** The offset at which an idempotent producer has stored this batch before. */
@@ -266,7 +277,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         }
 
         private long offset(Part part) {
-            if (part.deliverAtNanos > moment.timeNanos() || state.schedule.isBehind(part.deliverAtNanos)) {
+            if (part.isEarly(moment.timeNanos()) || state.schedule.isBehind(part.deliverAtNanos)) {
                 return SentId.DELAYED;
             }
             long offset = ends.computeIfAbsent(
