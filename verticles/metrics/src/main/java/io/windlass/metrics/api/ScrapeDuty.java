@@ -33,9 +33,10 @@ public final class ScrapeDuty {
     private static final Logger LOG = LoggerFactory.getLogger(ScrapeDuty.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long TURN_MILLIS = 1_000;
-    private static final String UNSCRAPED = "unscraped";
+
+    /** Without this path, a node of 0.5.0 leaves the unscraped jobs out of its report. */
     private static final ApiRequest QUESTION =
-            new ApiRequest(0, List.of(UNSCRAPED), new Parameters("", ""), new byte[0]);
+            new ApiRequest(0, List.of("unscraped"), new Parameters("", ""), new byte[0]);
 
     final Scrapes scrapes;
     final ScrapeNotes notes;
@@ -65,7 +66,7 @@ public final class ScrapeDuty {
      * @param shares whether it scrapes its share
      * @param tenants those with jobs, which a node without a replica cannot list
      * @param behind see {@link SampleForwarding#behind}
-     * @param unscraped by tenant and job; null from 0.4.0
+     * @param unscraped by tenant and job
      */
     record NodeReport(
             String node,
@@ -89,7 +90,7 @@ public final class ScrapeDuty {
         this.forwarding = forwarding;
         this.outside = outside;
         this.workers = vertx.createSharedWorkerExecutor("samples-jobs", 2);
-        this.reports = peers.toOthers("scrape report", asked -> ScrapeApi.json(report(asked)));
+        this.reports = peers.toOthers("scrape report", asked -> ScrapeApi.json(report()));
     }
 
     /** Reads have a loop of their own, since they wait when a majority is missing. */
@@ -109,20 +110,15 @@ public final class ScrapeDuty {
         }
     }
 
-    private ObjectNode report(ApiRequest asked) {
+    private ObjectNode report() {
         Map<Integer, Map<String, String>> unscraped = new HashMap<>();
         jobs.keySet().forEach(tenant -> unscraped.put(tenant, unscrapedHere(tenant)));
-        ObjectNode report = JSON.valueToTree(new NodeReport(
+        return JSON.valueToTree(new NodeReport(
                 nodes.node(),
                 outside.isPresent() && knowsJobs && !isStopped,
                 jobs.keySet(),
                 forwarding.behind(),
                 unscraped));
-        if (!asked.path().contains(UNSCRAPED)) {
-            // Version 0.4.0 refuses a member that it does not know.
-            report.remove(UNSCRAPED);
-        }
-        return report;
     }
 
     private Map<String, String> unscrapedHere(int tenant) {
@@ -134,9 +130,7 @@ public final class ScrapeDuty {
     /** The reasons why samples of a tenant's targets are missing on any node, by job. */
     public Map<String, String> unscraped(int tenant) {
         Map<String, String> reasons = new HashMap<>(unscrapedHere(tenant));
-        others.stream()
-                .filter(other -> other.unscraped != null)
-                .forEach(other -> reasons.putAll(other.unscraped.getOrDefault(tenant, Map.of())));
+        others.forEach(other -> reasons.putAll(other.unscraped.getOrDefault(tenant, Map.of())));
         return reasons;
     }
 

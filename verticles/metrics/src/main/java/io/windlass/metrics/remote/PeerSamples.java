@@ -56,7 +56,6 @@ final class PeerSamples {
     private long confirmedStart;
     private boolean isConfirming;
     private boolean awaitsConfirmation;
-    private boolean sendsFirstValues = true;
 
     /**
      * Creates the state before any message.
@@ -137,7 +136,7 @@ final class PeerSamples {
     }
 
     /** Records the state that the peer reports; see {@link #completeStart}. */
-    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew, boolean ofFirstValues) {
+    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew) {
         if (ofIsNew && awayFrom.isPresent()) {
             // What this node has not fetched from the old disk, another one may have.
             lost = Optional.of(Math.min(awayFrom.get(), lost.orElse(Long.MAX_VALUE)));
@@ -146,7 +145,6 @@ final class PeerSamples {
         isNew = ofIsNew;
         hasAll = ofHasAll;
         confirmedStart = ofStart;
-        sendsFirstValues = ofFirstValues;
     }
 
     /** Records which of the two nodes is about to confirm samples. Catching up includes that. */
@@ -158,11 +156,6 @@ final class PeerSamples {
 
     boolean isConfirming() {
         return isConfirming;
-    }
-
-    /** Whether the peer sends only the first value of each timestamp. A node of 0.4.0 also sends repeats. */
-    boolean sendsFirstValues() {
-        return sendsFirstValues;
     }
 
     /** Whether the peer says that it has begun on an empty disk, and has not fetched all. */

@@ -26,11 +26,11 @@ import java.util.function.LongSupplier;
  *
  * <pre>
  *   added    0 u8 | start u64 | number u64 | tenant u32 | samples     none: a sign of life
- *   wanted   1 u8 | place | 1 u8 if the sender reads tombstones
+ *   wanted   1 u8 | place
  *   page     3 u8 | place | the next place | tenant u32 | {@link StorePage}
  *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
- *            is on an empty disk u8 | milliseconds with a majority and room i64, which 0.4.0 leaves out,
- *            and only 0.5.0 reads | is about to confirm samples u8, which 0.5.0 leaves out
+ *            is on an empty disk u8 | milliseconds with a majority and room i64, which only 0.5.0 reads |
+ *            is about to confirm samples u8, which 0.5.0 leaves out
  *   place    from i64 | tenant u32 | series u32 | day i64 | time of day u32     series -1: there is no next
  *   samples  a message of remote_write, compressed
  * </pre>
@@ -314,8 +314,7 @@ public final class SampleReplication {
         // A question to a node that is away would be repeated only after a while.
         if (link.isReachable(node)) {
             of(node, PeerSamples::question)
-                    // The last byte asks a node of 0.4.0 for its tombstones.
-                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED)).u8(1))
+                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED)))
                     .ifPresent(wanted -> link.send(node, List.of(wanted.toBytes())));
         }
     }
@@ -337,8 +336,8 @@ public final class SampleReplication {
     private void reported(String node, Source in) {
         boolean isConfirming = isConfirming();
         tell(node, one -> {
-            one.reported(in.u8() == 1, in.u64(), in.u8() == 1, in.remaining() > 0);
-            in.raw(Math.min(Long.BYTES, in.remaining()));
+            one.reported(in.u8() == 1, in.u64(), in.u8() == 1);
+            in.u64();
             one.confirming(in.remaining() > 0 && in.u8() == 1, isConfirming);
         });
     }
@@ -348,19 +347,19 @@ public final class SampleReplication {
         long ofNumber = in.u64();
         // A message that fails here leaves a gap, which a page fills.
         if (in.remaining() > 0) {
-            keep(in.u32(), in, of(node, PeerSamples::sendsFirstValues));
+            keep(in.u32(), in);
         }
         tell(node, one -> one.added(ofStart, ofNumber));
     }
 
-    private void keep(int tenant, Source in, boolean mayWin) throws IOException {
+    private void keep(int tenant, Source in) throws IOException {
         SampleStore store = stores.of(tenant);
         store.checkRoom();
         try (Arrival memory = stores.room().arrivalOfCopies()) {
             byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
             SampleBatch batch = store.batch(memory).exempt();
             WriteRequest.read(message, batch, metadata -> {});
-            store.addCopies(batch, mayWin);
+            store.addCopies(batch, true);
         }
     }
 

@@ -37,8 +37,7 @@ final class PageMerge {
     private boolean mayWin;
 
     /** Prepares to put raw samples into {@code store}, and to give rollups to the head. */
-    PageMerge(StoreReader reader, SeriesCatalog catalog, SampleStore store, Arrival memory, boolean mayWin) {
-        this.mayWin = mayWin;
+    PageMerge(StoreReader reader, SeriesCatalog catalog, SampleStore store, Arrival memory) {
         this.reader = reader;
         this.catalog = catalog;
         this.store = store;
@@ -51,7 +50,7 @@ final class PageMerge {
         Resolution sent = Resolution.of(page.text()).orElseThrow();
         long interval = Math.max(sent.millis(), reader.resolution(day).millis());
         isRollup = sent != Resolution.RAW;
-        mayWin &= interval == 0;
+        mayWin = interval == 0;
         Map<Tombstone, List<Matcher>> deletions = new LinkedHashMap<>();
         missed.forEach(one -> deletions.put(one, one.matchers()));
         for (int count = 1; page.remaining() > 0; count++) {

@@ -178,8 +178,7 @@ public final class StoreCatchUp {
                 exchange(page.list((flags & StorePage.TOMBSTONES) == 0 ? 0 : page.u32(), Tombstone::read));
         store.checkRoom();
         try (Arrival memory = room.arrivalOfCopies()) {
-            new PageMerge(reader, catalog, store, memory, (flags & StorePage.FIRST_VALUES) != 0)
-                    .merge(page, head, missed);
+            new PageMerge(reader, catalog, store, memory).merge(page, head, missed);
         }
     }
 }

@@ -23,7 +23,7 @@ public record StorePage(byte[] bytes, Optional<Cursor> next) {
     /** The flag of a page with tombstones. */
     static final int TOMBSTONES = 4;
 
-    /** The flag of a page whose values may win {@link Conflicts}. A page of 0.4.0 may have those of repeats. */
+    /** Always set: without it, a node of 0.5.0 lets no value of the page win {@link Conflicts}. */
     static final int FIRST_VALUES = 8;
 
     /**

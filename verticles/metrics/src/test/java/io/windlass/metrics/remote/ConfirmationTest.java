@@ -9,6 +9,7 @@ import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.Tombstone;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,6 +180,22 @@ class ConfirmationTest extends ThreeStores {
         pass(20);
 
         assertEquals(Map.of(UP, failedAt + "=0.0 " + (failedAt + 1) + "=NaN "), samples("c", 0));
+    }
+
+    @Test
+    void aPeerOfTheLastReleaseSendsAShorterState() throws IOException {
+        startAll();
+        nodes.get("b").copies.turn();
+        byte[] state = sent.stream()
+                .filter(one -> one.message()[0] == 4)
+                .findFirst()
+                .orElseThrow()
+                .message();
+        state[1] = 0;
+
+        nodes.get("a").copies.received("b", Arrays.copyOf(state, state.length - 1));
+
+        assertEquals(List.of("c"), nodes.get("a").holding.complete());
     }
 
     @Test

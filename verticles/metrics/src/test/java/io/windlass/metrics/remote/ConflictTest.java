@@ -8,7 +8,6 @@ import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.Tombstone;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,20 +115,6 @@ class ConflictTest extends ThreeStores {
         write("a", START, 2);
 
         assertAllHave(2, 1);
-    }
-
-    @Test
-    void aNodeOfTheLastReleaseReplacesNoValueSinceItAlsoSendsRepeats() throws IOException {
-        nodes.get("b").copies.turn();
-        byte[] state = sent.stream().reduce((first, next) -> next).orElseThrow().message();
-        sent.clear();
-        nodes.get("a").copies.received("b", Arrays.copyOf(state, state.length - Long.BYTES - 1));
-        write("b", START, 9);
-        write("a", START, 1);
-        nodes.get("a").copies.received("b", sent.remove().message());
-        nodes.get("a").stores.maintain();
-
-        assertEquals(START + "=1.0 ", samples("a", 0).get(VISITS));
     }
 
     @ParameterizedTest
