@@ -49,6 +49,7 @@ public final class StrictReader {
 
     private final String text;
     private final boolean hasLines;
+    private final boolean isStrict;
 
     /** Bounds the size of the tree, which aliases could multiply. */
     private int charsLeft = 4 << 20;
@@ -62,14 +63,23 @@ public final class StrictReader {
         }
     }
 
-    private StrictReader(String text) {
+    private StrictReader(String text, boolean isStrict) {
+        this.isStrict = isStrict;
         this.text = text.startsWith("\uFEFF") ? text.substring(1) : text;
         this.hasLines = text.stripTrailing().contains("\n");
     }
 
     /** Parses YAML or JSON. The scalars of YAML stay texts as they are written, except null and plain integers. */
     public static JsonNode read(String text) {
-        StrictReader reader = new StrictReader(text);
+        return read(new StrictReader(text, true));
+    }
+
+    /** The same for a text that a program writes: a repeated field has its last value, and tags are ignored. */
+    public static JsonNode readLeniently(String text) {
+        return read(new StrictReader(text, false));
+    }
+
+    private static JsonNode read(StrictReader reader) {
         try {
             // YAML refuses JSON that is indented with tabs.
             JsonNode json = reader.wholeJson();
@@ -82,7 +92,7 @@ public final class StrictReader {
     /** Parses JSON alone. */
     public static JsonNode json(String text) {
         try {
-            return new StrictReader(text).wholeJson();
+            return new StrictReader(text, true).wholeJson();
         } catch (IOException malformed) {
             throw notJson(line(malformed));
         }
@@ -106,7 +116,7 @@ public final class StrictReader {
     private JsonNode wholeJson() throws IOException {
         try (JsonParser parser = JSON.createParser(text)) {
             JsonNode root = parser.nextToken() == null ? JSON.missingNode() : value(parser);
-            if (parser.nextToken() != null) {
+            if (isStrict && parser.nextToken() != null) {
                 throw new JsonParseException(parser, "text follows the value");
             }
             return root;
@@ -170,7 +180,7 @@ public final class StrictReader {
         charsLeft -= node instanceof ScalarNode scalar ? 4 + scalar.getValue().length() : 4;
         check(charsLeft >= 0 && depth <= DEPTH_MAX, node, "is too large once its aliases are resolved");
         check(
-                tag.startsWith(Tag.PREFIX) && !tag.equals(Tag.BINARY),
+                !isStrict || (tag.startsWith(Tag.PREFIX) && !tag.equals(Tag.BINARY)),
                 node,
                 "has a tag: quote a text that begins with !");
         if (node instanceof MappingNode mapping) {
@@ -182,7 +192,7 @@ public final class StrictReader {
             return array;
         }
         String value = ((ScalarNode) node).getValue();
-        check(!value.contains("\uFFFD"), node, "has a broken character: save the file as UTF-8");
+        check(!isStrict || !value.contains("\uFFFD"), node, "has a broken character: save the file as UTF-8");
         if (tag.equals(Tag.INT) && NUMBER.matcher(value).matches()) {
             return LongNode.valueOf(Long.parseLong(value));
         }
@@ -202,7 +212,7 @@ public final class StrictReader {
             JsonNode value = tree(member.getValueNode(), depth);
             check(name.isValueNode(), key, "has a name that is no text: quote a text that begins with { or [");
             boolean isBare = mapping.getFlowStyle() == FlowStyle.FLOW && ((ScalarNode) key).isPlain() && value.isNull();
-            check(!isBare || !name.asText().contains(":"), key, "lacks a space after a colon");
+            check(!isStrict || !isBare || !name.asText().contains(":"), key, "lacks a space after a colon");
             if (key.getTag().equals(Tag.MERGE)) {
                 union(key, value).forEach((other, inherited) -> add(merged, other, inherited, line(key)));
             } else {
@@ -224,7 +234,7 @@ public final class StrictReader {
     }
 
     private void add(LinedObject object, String name, JsonNode value, int line) {
-        if (object.replace(name, value) != null) {
+        if (object.replace(name, value) != null && isStrict) {
             throw refused("line " + line + " repeats the field " + name);
         }
         if (hasLines) {

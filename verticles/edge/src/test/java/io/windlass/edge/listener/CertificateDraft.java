@@ -49,6 +49,13 @@ public final class CertificateDraft {
         return new CertificateDraft(new X500Principal("CN=" + name), generator.generateKeyPair());
     }
 
+    /** The same with a key of Ed25519. */
+    public static CertificateDraft ofEdwardsKey(String name) throws Exception {
+        return new CertificateDraft(
+                new X500Principal("CN=" + name),
+                KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
+    }
+
     /** Lets it begin a year ago, so that it has expired. */
     public CertificateDraft expired() {
         start = start.minus(Duration.ofDays(365));
@@ -79,7 +86,7 @@ public final class CertificateDraft {
         return with(Extension.basicConstraints, new BasicConstraints(true));
     }
 
-    TestCertificate signItself(Path directory) throws Exception {
+    public TestCertificate signItself(Path directory) throws Exception {
         return sign(directory, subject, keys.getPrivate());
     }
 
@@ -98,7 +105,8 @@ public final class CertificateDraft {
         for (Extension extension : extensions) {
             builder.addExtension(extension);
         }
-        X509CertificateHolder signed = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuersKey));
+        String algorithm = issuersKey.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "Ed25519";
+        X509CertificateHolder signed = builder.build(new JcaContentSignerBuilder(algorithm).build(issuersKey));
         return new TestCertificate(
                 directory, keys.getPrivate(), new JcaX509CertificateConverter().getCertificate(signed));
     }

@@ -76,6 +76,8 @@ public final class ScrapeClient {
         Map<String, String> headers = Map.of(
                 "Accept",
                 "application/json",
+                "Accept-Encoding",
+                "gzip",
                 "X-Prometheus-Refresh-Interval-Seconds",
                 Numbers.plain(listing.refreshMillis() / MILLIS));
         return connections.get(

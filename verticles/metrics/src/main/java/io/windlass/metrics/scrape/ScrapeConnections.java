@@ -41,8 +41,7 @@ final class ScrapeConnections {
     ScrapeConnections(Vertx vertx, Context context, EgressSettings settings) {
         this.context = context;
         for (int size : POOL_SIZES) {
-            HttpClientOptions options =
-                    new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setDecompressionSupported(true);
+            HttpClientOptions options = new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS);
             PoolOptions pool = new PoolOptions().setHttp1MaxSize(size);
             pools.put(size, new HttpExchanges(vertx, new Egress(vertx, settings, options, pool)));
         }

@@ -1,10 +1,13 @@
 package io.windlass.edge.node.outbound;
 
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -12,6 +15,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.windlass.edge.dns.Resolver;
 import io.windlass.kernel.effect.HttpOptions.Tls;
 import io.windlass.kernel.endpoint.Principal;
@@ -30,6 +34,7 @@ import java.util.function.Supplier;
  */
 public final class Egress {
     private static final long PROXIED_LOOKUP_SECONDS = 3;
+    private static final int HEADER_BYTES_MAX = 256 << 10;
 
     private final EgressSettings settings;
     private final HttpClient client;
@@ -50,8 +55,25 @@ public final class Egress {
         this.clearance = clearance;
         this.settings = settings;
         settings.trust().ifPresent(options::setTrustOptions);
-        this.client = vertx.createHttpClient(options, pool);
+        this.client = vertx.httpClientBuilder()
+                .with(options)
+                .with(pool)
+                .with(new ClientEngine())
+                .withConnectHandler(Egress::readLeniently)
+                .build();
         this.vertx = vertx;
+    }
+
+    /** Takes the responses that Go's client takes. Vert.x has no options for most of that. */
+    private static void readLeniently(HttpConnection connection) {
+        HttpDecoderConfig lenient = new HttpDecoderConfig()
+                .setStrictLineParsing(false)
+                .setAllowDuplicateContentLengths(true)
+                .setMaxHeaderSize(HEADER_BYTES_MAX);
+        ((ConnectionBase) connection)
+                .channel()
+                .pipeline()
+                .replace("codec", "codec", new HttpClientCodec(lenient, false, false));
     }
 
     /**
@@ -83,12 +105,27 @@ public final class Egress {
                 .putHeader(HttpHeaders.USER_AGENT, settings.agent())
                 .putHeader(HttpHeaders.HOST, url.authority());
         url.login().ifPresent(login -> options.putHeader(HttpHeaders.AUTHORIZATION, basic(login)));
-        if (url.isSecure() && !tls.equals(Tls.USUAL)) {
-            options.setSslOptions(tls(tls));
-        }
+
         if (url.isSecure() && !tls.serverName().isEmpty()) {
             options.setHost(tls.serverName()).setServer(SocketAddress.inetSocketAddress(url.port(), url.host()));
         }
+        // The JDK matches no name with an underscore against a certificate.
+        boolean isMatchedHere =
+                url.isSecure() && !tls.isUnverified() && options.getHost().contains("_");
+        if (isMatchedHere) {
+            options.setSslOptions(tls(tls).setHostnameVerificationAlgorithm(""));
+        } else if (url.isSecure() && !tls.equals(Tls.USUAL)) {
+            options.setSslOptions(tls(tls));
+        }
+        return route(tenant, url, options)
+                .compose(
+                        request -> isMatchedHere
+                                ? ClientTls.matched(request, options.getHost())
+                                : Future.succeededFuture(request),
+                        why -> Future.failedFuture(ClientTls.explained(why)));
+    }
+
+    private Future<HttpClientRequest> route(int tenant, HttpUrl url, RequestOptions options) {
         Optional<ProxyOptions> proxy = settings.proxyFor(url.host());
         proxy.ifPresent(options::setProxyOptions);
         if (proxy.isPresent() && tenant == Principal.OWNER) {

@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.windlass.edge.listener.CertificateDraft;
 import io.windlass.edge.listener.TestCertificate;
+import io.windlass.edge.listener.TlsFiles;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.kernel.effect.HttpOptions.Secret;
@@ -154,6 +158,93 @@ class HttpExchangesTest {
         assertNotEquals(heard, send(0, secure, tls(none, pem, key, "exporter.test", false)));
         assertNotEquals(heard, send(0, secure, tls(pem, pem, key, "", false)));
         assertNotEquals(heard, send(0, secure, tls(pem, none, none, "exporter.test", false)));
+    }
+
+    /** A server that answers with the name in the client's handshake. */
+    private String listenAs(TestCertificate own, HttpServerOptions options) throws Exception {
+        options.setSsl(true)
+                .setSni(true)
+                .setKeyCertOptions(own.write(Instant.EPOCH).files().pair());
+        var server = vertx.createHttpServer(options).requestHandler(request -> {
+            paths.add(request.path());
+            request.response().end("" + request.connection().indicatedServerName());
+        });
+        return "https://127.0.0.1:" + await(server.listen(0, "127.0.0.1")).actualPort();
+    }
+
+    private HttpOptions trusting(String name) throws Exception {
+        return tls(Secret.of(Files.readString(directory.resolve("cert.pem"))), Secret.NONE, Secret.NONE, name, false);
+    }
+
+    @Test
+    void aNameWithoutADotIsIndicated() throws Exception {
+        String secure = listenAs(TestCertificate.make(directory, "exporter"), new HttpServerOptions());
+
+        assertEquals("exporter", send(0, secure, trusting("exporter")));
+    }
+
+    @Test
+    void aNameWithAnUnderscoreIsIndicated() {
+        Promise<String> hello = Promise.promise();
+        var server = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(bytes -> {
+                    hello.tryComplete(bytes.toString());
+                    socket.close();
+                }));
+        String secure =
+                "https://127.0.0.1:" + await(server.listen(0, "127.0.0.1")).actualPort();
+
+        String answer = send(0, secure, tls(Secret.NONE, Secret.NONE, Secret.NONE, "db_1.my_net", true));
+
+        assertEquals("the TLS handshake has failed: the server has closed the connection", answer);
+        assertTrue(await(hello.future()).contains("db_1.my_net"));
+    }
+
+    @Test
+    void aNameWithAnUnderscoreIsMatched() throws Exception {
+        TestCertificate own = CertificateDraft.of("x").withDnsName("*.my_net").signItself(directory);
+        HttpServerOptions server = new HttpServerOptions()
+                .setSsl(true)
+                .setSslEngineOptions(new OpenSSLEngineOptions())
+                .setKeyCertOptions(own.write(Instant.EPOCH).files().pair());
+        String secure = "https://" + listen("127.0.0.1", server);
+
+        assertEquals("POST body null null", send(0, secure + "/a", trusting("db_1.my_net")));
+        assertEquals(
+                "the TLS handshake has failed: the certificate is not for a.db.my_net",
+                send(0, secure, trusting("a.db.my_net")));
+        assertNotEquals(
+                "POST body null null",
+                send(0, secure, tls(Secret.NONE, Secret.NONE, Secret.NONE, "db_1.my_net", false)));
+        assertEquals(List.of("/a"), paths);
+    }
+
+    @Test
+    void aFailedHandshakeNamesItsCause() throws Exception {
+        String secure = listenAs(TestCertificate.make(directory, "exporter.test"), new HttpServerOptions());
+
+        String stranger = send(0, secure, HttpOptions.PLAIN);
+        String misnamed = send(0, secure, trusting("other.test"));
+
+        assertTrue(stranger.contains("unable to find valid certification path"), stranger);
+        assertTrue(misnamed.contains("No name matching other.test"), misnamed);
+    }
+
+    @Test
+    void aClientKeyMayBeEd25519() throws Exception {
+        TlsFiles client = CertificateDraft.ofEdwardsKey("client")
+                .signItself(Files.createDirectory(directory.resolve("client")))
+                .write(Instant.EPOCH)
+                .files();
+        String secure = listenAs(
+                TestCertificate.make(directory, "exporter"),
+                new HttpServerOptions()
+                        .setClientAuth(ClientAuth.REQUIRED)
+                        .setTrustOptions(new PemTrustOptions().addCertPath(client.certificate())));
+        Secret both =
+                Secret.of(Files.readString(Path.of(client.key())) + Files.readString(Path.of(client.certificate())));
+
+        assertEquals("exporter", send(0, secure, tls(Secret.NONE, both, both, "exporter", true)));
     }
 
     private static HttpOptions tls(
