@@ -2,6 +2,7 @@ package io.windlass.server.imports.prometheus;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -10,11 +11,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +26,8 @@ import java.util.regex.Pattern;
 final class ConfigUpload {
     static final String PROMETHEUS = "/v1/prometheus-config";
 
+    private static final String RULES = "/v1/alert-rules";
+    private static final String TEMPLATES = "/v1/alert-templates";
     private static final String YAML = "application/yaml";
     private static final String JOBS = "scrape_configs";
     private static final int NAME_CHARS_MAX = 64;
@@ -32,11 +37,13 @@ final class ConfigUpload {
     private final PatientNode node;
     private final MoveReport report;
     private final String options;
+    private final boolean prunes;
 
-    ConfigUpload(PatientNode node, MoveReport report, boolean skipsUnsupported) {
+    ConfigUpload(PatientNode node, MoveReport report, PrometheusOptions options) {
+        this.prunes = options.prunes;
         this.node = node;
         this.report = report;
-        this.options = "?skip_unsupported=" + skipsUnsupported;
+        this.options = "?skip_unsupported=" + options.skipsUnsupported;
     }
 
     void alertmanager(ConfigFile file) throws IOException, InterruptedException {
@@ -50,7 +57,7 @@ final class ConfigUpload {
             if (!names.add(name) || !name.equals(safe(name))) {
                 throw new IOException(template + ": give it a name of its own, of letters, digits and . - _");
             }
-            PatientNode.check(template.toString(), putFile("/v1/alert-templates/" + name, template));
+            PatientNode.check(template.toString(), putFile(TEMPLATES + "/" + name, template));
         }
         JsonObject answer = put("/v1/alertmanager-config", file);
         report.uploaded(
@@ -60,6 +67,11 @@ final class ConfigUpload {
                         .put("routes", answer.getValue("routes"))
                         .put("receivers", answer.getValue("receivers"))
                         .put("templates", templates.size()));
+        for (String name : members(get(TEMPLATES), "templates")) {
+            if (!names.contains(name)) {
+                other(file.path(), TEMPLATES + "/" + name);
+            }
+        }
     }
 
     /**
@@ -86,8 +98,8 @@ final class ConfigUpload {
         }
         Map<String, Path> rules = named(file.files("rule_files", warnings));
         file.tree().remove(List.of("scrape_config_files", "rule_files"));
-        if (hasRoutes && file.tree().at("/alerting/alert_relabel_configs").isEmpty()) {
-            file.tree().remove("alerting");
+        if (hasRoutes && file.tree().get("alerting") instanceof ObjectNode alerting) {
+            alerting.remove("alertmanagers");
         }
         put(PROMETHEUS + options + "&dry_run=true", file);
         return rules;
@@ -100,12 +112,16 @@ final class ConfigUpload {
             Path own = file.getFileName();
             boolean isShared =
                     files.stream().filter(other -> other.endsWith(own)).count() > 1;
-            String name = safe((isShared ? file.getParent().getFileName() + "-" : "") + own);
+            String name = name(file, isShared);
             if (named.put(name, file) != null) {
                 throw new IOException("two rule files would be called " + name + ": rename one");
             }
         }
         return named;
+    }
+
+    private static String name(Path file, boolean isShared) {
+        return safe((isShared ? file.getParent().getFileName() + "-" : "") + file.getFileName());
     }
 
     private static String safe(String name) {
@@ -120,20 +136,63 @@ final class ConfigUpload {
                 .forEach(job -> report.warningsOf(prepared.path()).accept("removed the job " + job));
     }
 
-    /** A refused file does not stop the others. */
-    void rules(Map<String, Path> files) throws IOException, InterruptedException {
+    /** Uploads the rule files of {@code config}. A refused file does not stop the others, and its old copy stays. */
+    void rules(Path config, Map<String, Path> files) throws IOException, InterruptedException {
+        Set<String> others = new TreeSet<>();
+        get(RULES).getJsonArray("files").forEach(name -> others.add(name.toString()));
+        others.removeAll(files.keySet());
         for (Map.Entry<String, Path> one : files.entrySet()) {
             Path file = one.getValue();
-            NodeApi.Response answer = node.send("PUT", "/v1/alert-rules/" + one.getKey(), YAML, ruleText(file));
+            String oldName = name(file, one.getKey().equals(name(file, false)));
+            NodeApi.Response answer = node.send("PUT", RULES + "/" + one.getKey(), YAML, ruleText(file));
             if (!PatientNode.isRefusal(answer)) {
-                int groups = answer.json().getJsonArray("groups").size();
-                report.uploaded(file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups));
+                List<String> groups = members(answer.json(), "groups");
+                report.uploaded(file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups.size()));
+                // A file of that name without any of these groups is somebody else's.
+                if (others.contains(oldName)
+                        && !Collections.disjoint(groups, members(get(RULES + "/" + oldName), "groups"))) {
+                    others.remove(oldName);
+                    remove(RULES + "/" + oldName);
+                }
             } else if (Files.readString(file).lines().allMatch(line -> line.matches("\\s*(#.*)?"))) {
                 report.warningsOf(file).accept("it has no rules");
             } else {
                 report.refused(file + ": " + PatientNode.reason(answer));
+                others.remove(oldName);
             }
         }
+        for (String name : others) {
+            other(config, RULES + "/" + name);
+        }
+    }
+
+    /** Prunes or names a file of the node that {@code config} has not brought. */
+    private void other(Path config, String path) throws IOException, InterruptedException {
+        if (prunes) {
+            remove(path);
+        } else {
+            report.warningsOf(config).accept("the node also has " + path + ": --prune removes it");
+        }
+    }
+
+    private void remove(String path) throws IOException, InterruptedException {
+        NodeApi.Response answer = node.send("DELETE", path, NodeApi.JSON, Buffer.buffer());
+        if (PatientNode.isRefusal(answer)) {
+            report.refused("the removal of " + path + ": " + PatientNode.reason(answer));
+        } else {
+            report.result(JsonObject.of("removed", path));
+        }
+    }
+
+    private JsonObject get(String path) throws IOException, InterruptedException {
+        return PatientNode.check(path, node.send("GET", path, NodeApi.JSON, Buffer.buffer()))
+                .json();
+    }
+
+    private static List<String> members(JsonObject answer, String list) {
+        return answer.getJsonArray(list).stream()
+                .map(one -> ((JsonObject) one).getString("name"))
+                .toList();
     }
 
     /** Lets a rule that names a whole bound match its normalized spelling too. */

@@ -80,7 +80,7 @@ public final class PrometheusMove {
     public void run(NodeApi api, MoveReport report, ProgressBar bar) throws IOException, InterruptedException {
         PatientNode node = new PatientNode(api);
         Optional<HistoryCopy> history = history(node, report);
-        ConfigUpload upload = new ConfigUpload(node, report, options.skipsUnsupported);
+        ConfigUpload upload = new ConfigUpload(node, report, options);
         Map<String, Path> rules =
                 prometheus.isEmpty() ? Map.of() : upload.prepare(prometheus.get(), alertmanager.isPresent());
         if (alertmanager.isPresent()) {
@@ -115,7 +115,9 @@ public final class PrometheusMove {
                     .put("to", Instant.ofEpochMilli(to).toString()));
             history.get().refusals().forEach(report::refused);
         }
-        upload.rules(rules);
+        if (prometheus.isPresent()) {
+            upload.rules(prometheus.get().path(), rules);
+        }
     }
 
     private Optional<HistoryCopy> history(PatientNode node, MoveReport report) throws IOException {

@@ -52,6 +52,9 @@ public final class PrometheusOptions {
     @Option(names = "--skip-unsupported", description = "leave out the members of prometheus.yml that the node lacks")
     boolean skipsUnsupported;
 
+    @Option(names = "--prune", description = "remove the node's rule and template files that the import does not bring")
+    boolean prunes;
+
     boolean hasOneForHistory() {
         return !selectors.isEmpty()
                 || List.of(fromMillis, toMillis, loginFile, tokenFile, authority).stream()
