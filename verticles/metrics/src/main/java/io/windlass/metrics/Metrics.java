@@ -223,7 +223,7 @@ public final class Metrics {
                         new ApiHandler.Shared("metrics", gate, bodies, new Workers(vertx, "samples-requests")),
                         new MetricsHandlers.Parts(
                                 write,
-                                new QueryApi(stores, metadata, queries, clock),
+                                new QueryApi(stores, metadata, queries, clock, duty::subqueryMillis),
                                 new ScrapeApi(duty),
                                 new StoreApi(stores, metadata, retention),
                                 forwarder,

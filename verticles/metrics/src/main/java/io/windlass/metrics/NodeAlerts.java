@@ -20,6 +20,7 @@ import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
+import io.windlass.metrics.alerting.Pager;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
@@ -71,6 +72,9 @@ public final class NodeAlerts implements Samples {
         Outside alone = held.apply(entries.duty()::clearance);
         Outside pages = (call, onResult) -> (entries.duty().isAlone() ? alone : outside).send(call, onResult);
         this.rounds = new AlertRounds(vertx, entries, pages, this, ways);
+        forwarder.serve(
+                Pager.CALL,
+                rounds.pager().join(metrics.nodes().api(), metrics.nodes().others()));
         this.pushes = new NodePushes(vertx, metrics, entries);
     }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.windlass.base.client.Await;
+import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -14,7 +16,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -161,5 +165,23 @@ class AlertsIT {
                 .expect(200);
         http.put("/v1/receivers/copy", "webhook: {url: '" + url + "/<secret>'}").expect(400);
         http.post("/v1/receivers/chat/test", "").has("/messages/0/to", url).has("/messages/0/result", "status 418");
+    }
+
+    @Test
+    void aBacktestNeedsTheRightToReadMetrics() throws Exception {
+        KeySecret secret = KeySecret.draw(new SecureRandom());
+        String line = secret.key("0", "read+write+operate", Systems.IN_GRANTS)
+                .orElseThrow()
+                .line();
+        try (RunningServer server = Launch.on(data).with("http.keys=" + line).startReady()) {
+            Client owner = server.client().withKey(secret.text());
+            Map.of("alerts:read", 403, "metrics:read", 200).forEach((grant, status) -> {
+                String key = owner.post("/v1/keys", "{\"name\":\"a\",\"grants\":[\"" + grant + "\"]}")
+                        .at("/key");
+                owner.withKey(key)
+                        .post("/v1/alert-rules/backtest", "{rule: {alert: A, expr: up}, from: 1, to: 2}")
+                        .expect(status);
+            });
+        }
     }
 }

@@ -42,7 +42,7 @@ public final class AlertRounds {
     private final Samples samples;
     private final NotificationSender courier;
     private final Deliveries deliveries;
-    private final Outside outside;
+
     private final Map<Integer, TenantRules> tenants = new ConcurrentHashMap<>();
     private final Map<Object, Future<Void>> running = new ConcurrentHashMap<>();
     private final AlertMeters meters = new AlertMeters();
@@ -64,7 +64,7 @@ public final class AlertRounds {
         this.slowWorkers = workers("rules-slow", GROUPS_AT_ONCE);
         this.entries = entries;
         this.samples = samples;
-        this.outside = outside;
+
         this.courier = new NotificationSender(outside, ways);
         this.deliveries = new Deliveries(vertx, entries, courier);
     }
@@ -85,8 +85,8 @@ public final class AlertRounds {
         return samples;
     }
 
-    Outside outside() {
-        return outside;
+    public Pager pager() {
+        return deliveries.pager;
     }
 
     public NotificationMeters notificationMeters() {

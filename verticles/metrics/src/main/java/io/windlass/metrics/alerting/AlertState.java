@@ -16,6 +16,8 @@ import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Section;
+import io.windlass.metrics.scrape.job.PrometheusConfig;
+import io.windlass.metrics.scrape.job.Relabeling;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,6 +61,7 @@ final class AlertState {
     final Map<String, String> scrapes;
 
     final Globals globals;
+    final Relabeling relabeling;
 
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
@@ -70,12 +73,15 @@ final class AlertState {
     AlertState(Snapshot snapshot) {
         this.snapshot = snapshot;
         this.scrapes = ScrapeNotes.all(snapshot);
-        this.globals = read(
-                        snapshot,
-                        Map.of("", scrapes.getOrDefault(ScrapeNotes.FILE, "")),
-                        Kind.SCRAPE,
-                        (name, file) -> ScrapeNotes.globals(scrapes))
+        Map<String, String> prometheus = Map.of("", scrapes.getOrDefault(ScrapeNotes.FILE, "{}"));
+        this.globals = read(snapshot, prometheus, Kind.SCRAPE, (name, file) -> ScrapeNotes.globals(scrapes))
                 .getOrDefault("", Globals.NONE);
+        this.relabeling = read(
+                        snapshot,
+                        prometheus,
+                        Kind.SCRAPE_CONFIG,
+                        (name, file) -> PrometheusConfig.alertRelabeling(Section.of(Json.tree(file)), bytes -> {}))
+                .getOrDefault("", Relabeling.NONE);
         read(
                         snapshot,
                         StoredRules.groups(snapshot.of(Kind.RULES)),

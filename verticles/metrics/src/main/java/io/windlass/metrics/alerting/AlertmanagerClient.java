@@ -1,15 +1,16 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.kernel.effect.Outside;
+import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
+import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,22 +30,25 @@ final class AlertmanagerClient {
     private static final int ALERTS_PER_POST = 256;
 
     private final int tenant;
-    private final Outside outside;
+    private final Pager pager;
     private final NotificationMeters meters;
     private final Map<String, Posted> posted = new ConcurrentHashMap<>();
+    private long ranAt;
 
     /**
      * The posts to a receiver.
      *
      * @param dueMillis the next post of each {@link AlertmanagerClient#state}
+     * @param known the {@link AlertmanagerClient#firing}s that it has got
      * @param heldUntil the end of a pause that the receiver has asked for
+     * @param turn selects the node that posts
      */
-    private record Posted(String url, Map<String, Long> dueMillis, long heldUntil) {}
+    private record Posted(String url, Map<String, Long> dueMillis, Set<String> known, long heldUntil, int turn) {}
 
-    AlertmanagerClient(int tenant, Outside outside, NotificationMeters meters) {
+    AlertmanagerClient(int tenant, Pager pager, NotificationMeters meters) {
         this.meters = meters;
         this.tenant = tenant;
-        this.outside = outside;
+        this.pager = pager;
     }
 
     /** Posts the alerts that are due. */
@@ -52,37 +56,48 @@ final class AlertmanagerClient {
         posted.keySet().retainAll(board.receivers.keySet());
         board.receivers.forEach((name, receiver) -> {
             if (receiver.alertmanager() != null) {
-                List<SentAlert> alerts = routed(board, name, externalUrl, now);
-                post(name, receiver.alertmanager().url(), alerts, now);
+                String url = receiver.alertmanager().url();
+                Posted last = posted.compute(
+                        name,
+                        (same, old) -> old != null && old.url().equals(url)
+                                ? old
+                                : new Posted(url, new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), 0, 0));
+                post(name, receiver, last, routed(board, name, last.known(), externalUrl, now), now);
             }
         });
+        ranAt = now;
     }
 
-    private static List<SentAlert> routed(AlertState board, String receiver, String externalUrl, long now) {
+    /** A muted alert stays if the Alertmanager knows it, which would otherwise resolve it. */
+    private List<SentAlert> routed(AlertState board, String receiver, Set<String> known, String externalUrl, long now) {
         List<SentAlert> all = SentAlert.all(board, externalUrl);
+        known.retainAll(all.stream().map(AlertmanagerClient::firing).collect(Collectors.toSet()));
         Muting muting = new Muting(board, all, now);
-        Predicate<RouteNode> isOpen = route -> route.receiver().equals(receiver)
-                && route.schedule().mutedBy(now).isEmpty();
+        if (now - ranAt > Duty.PATIENCE_MILLIS) {
+            // An earlier leader has posted the alerts that fired before their silences.
+            all.stream().filter(muting::isSilencedLater).forEach(alert -> known.add(firing(alert)));
+        }
         return all.stream()
-                .filter(alert -> !muting.isMuted(alert))
                 .filter(alert -> !alert.firing()
                         || (alert.alert().isOfRule()
                                 ? alert.isConfirmed()
                                 : alert.alert().endsAt() > now))
-                .filter(alert ->
-                        RouteNode.taking(board.routes, alert.labels()).stream().anyMatch(isOpen))
+                .filter(alert -> RouteNode.taking(board.routes, alert.labels()).stream()
+                        .filter(route -> route.receiver().equals(receiver))
+                        .anyMatch(route -> known.contains(firing(alert))
+                                || (route.schedule().mutedBy(now).isEmpty() && !muting.isMuted(alert))))
                 .toList();
+    }
+
+    private static String firing(SentAlert alert) {
+        return alert.key() + alert.alert().firedAt();
     }
 
     private static String state(SentAlert alert) {
         return alert.key() + alert.firing() + alert.alert().endsAt();
     }
 
-    private void post(String receiver, String url, List<SentAlert> alerts, long now) {
-        Posted last = posted.compute(
-                receiver,
-                (same, old) ->
-                        old != null && old.url().equals(url) ? old : new Posted(url, new ConcurrentHashMap<>(), 0));
+    private void post(String name, Receiver receiver, Posted last, List<SentAlert> alerts, long now) {
         Map<String, Long> times = last.dueMillis();
         times.keySet().retainAll(alerts.stream().map(AlertmanagerClient::state).collect(Collectors.toSet()));
         List<SentAlert> due = alerts.stream()
@@ -91,23 +106,37 @@ final class AlertmanagerClient {
         for (int from = 0; from < due.size(); from += ALERTS_PER_POST) {
             List<SentAlert> some = due.subList(from, Math.min(due.size(), from + ALERTS_PER_POST));
             some.forEach(alert -> times.put(state(alert), now + RESEND_MILLIS));
-            outside.send(call(tenant, url, some.stream().map(SentAlert::grouped).toList(), now), result -> {
-                meters.count(NotificationMeters.ALERTMANAGER, result.isSuccess(), false);
-                if (!result.isSuccess()) {
-                    LOG.warn("Alertmanager of {} fails: {}", receiver, result.words());
+            AlertGroup group = new AlertGroup(
+                    name,
+                    "",
+                    "",
+                    Map.of(),
+                    some.stream().map(SentAlert::grouped).toList(),
+                    "",
+                    "",
+                    now);
+            pager.send(receiver, new Pager.Page(tenant, "", group, Pager.Recipients.ALL), last.turn(), sent -> {
+                meters.count(NotificationMeters.ALERTMANAGER, sent.isDelivered(), false);
+                if (sent.isDelivered()) {
+                    some.forEach(alert -> last.known().add(firing(alert)));
+                } else {
+                    LOG.warn("Alertmanager of {} fails: {}", name, sent.words());
                     some.forEach(alert -> times.replace(state(alert), now + RETRY_MILLIS));
-                    posted.put(receiver, new Posted(url, times, now + result.retryAfterSeconds() * 1_000));
+                    long heldUntil = now + sent.retryAfterSeconds() * 1_000;
+                    posted.put(name, new Posted(last.url(), times, last.known(), heldUntil, last.turn() + 1));
                 }
             });
         }
     }
 
-    /** The request that posts {@code alerts} to the Alertmanager at {@code url}. */
-    static HttpCall call(int tenant, String url, List<GroupedAlert> alerts, long now) {
+    /** The request that posts a group to the Alertmanager at {@code url}. */
+    static HttpCall call(int tenant, String url, AlertGroup group) {
         return HttpCall.post(
                 tenant,
                 url.replaceFirst("/*$", "/api/v2/alerts"),
-                Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()));
+                Json.write(group.alerts().stream()
+                        .map(alert -> postable(alert, group.now()))
+                        .toList()));
     }
 
     /** A posted alert never outlasts its sender's end, so that two nodes cannot keep each other's alive. */

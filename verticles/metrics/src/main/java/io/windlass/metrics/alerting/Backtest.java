@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** Tries a rule on samples of the past, in one range query after the other. Used once. */
 final class Backtest {
@@ -44,8 +45,8 @@ final class Backtest {
     /** The first and the last evaluation that have found an alert. */
     private record Active(long first, long last) {}
 
-    Backtest(Samples samples, int tenant, Rule rule) {
-        this.engine = new Engine(samples.of(tenant));
+    Backtest(Samples samples, int tenant, Rule rule, LongSupplier subqueryMillis) {
+        this.engine = new Engine(samples.of(tenant)).withSubqueryStep(subqueryMillis);
         this.room = samples.queries();
         this.tenant = tenant;
         this.rule = rule;

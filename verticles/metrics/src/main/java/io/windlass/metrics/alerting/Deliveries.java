@@ -53,6 +53,8 @@ final class Deliveries {
 
     private static final long STOP_SECONDS = 5;
 
+    final Pager pager;
+
     private final Entries entries;
     private final NotificationSender sender;
     private final Executor workers;
@@ -69,6 +71,7 @@ final class Deliveries {
         this.entries = entries;
         this.sender = sender;
         this.workers = workers;
+        this.pager = new Pager(entries, sender, workers);
     }
 
     private static Executor on(WorkerExecutor workers) {
@@ -107,7 +110,7 @@ final class Deliveries {
         Paging(int tenant) {
             this.tenant = tenant;
             this.announcements = new Announcements(tenant, sender.outside(), meters);
-            this.relay = new AlertmanagerClient(tenant, sender.outside(), meters);
+            this.relay = new AlertmanagerClient(tenant, pager, meters);
         }
 
         boolean round(AlertState board, long now) {
@@ -121,14 +124,14 @@ final class Deliveries {
             }
             hasRoom = refusal.isEmpty();
             dispatcher.due.sort(Comparator.comparingLong(one -> one.receipt().dueAt()));
-            dispatcher.due.forEach(destination -> attempt(log, destination, url, now));
+            dispatcher.due.forEach(destination -> attempt(board, log, destination, url, now));
             relay.run(board, url, now);
             announcements.run(board, log.queued);
             announcements.forgetEnded(board, dispatcher.needed, now);
             return hasRoom;
         }
 
-        private void attempt(NotificationLog log, Destination destination, String url, long now) {
+        private void attempt(AlertState board, NotificationLog log, Destination destination, String url, long now) {
             Dispatcher.Group group = destination.group();
             String lane =
                     destination.key() + "/" + group.audible().get(0).labels().get("alertname");
@@ -156,8 +159,12 @@ final class Deliveries {
                 count(destination, sent, now);
                 done.complete();
             });
-            workers.execute(
-                    () -> sender.send(tenant, destination.integration(), news, destination.recipients(), onSent));
+            Pager.Page page = new Pager.Page(tenant, destination.integration().key(), news, destination.recipients());
+            pager.send(
+                    board.receivers.get(news.receiver()),
+                    page,
+                    destination.receipt().failures(),
+                    onSent);
         }
 
         private void count(Destination destination, Sent sent, long sentAt) {

@@ -9,17 +9,14 @@ import io.windlass.metrics.alerting.notify.Texts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * An integration beside the present state of one group. A recipient for whom a relay has refused a mail that others
  * got becomes a destination of its own, whose key is that of the integration, a space and the address.
- *
- * @param recipients selects among those of a mail
  */
 record Destination(
-        Dispatcher.Group group, String key, Integration integration, Predicate<String> recipients, Receipt receipt) {
+        Dispatcher.Group group, String key, Integration integration, Pager.Recipients recipients, Receipt receipt) {
     private static final Backoff BACKOFF = new Backoff(2_000, 60_000);
 
     /** The time for which the end of a group is offered to a destination that fails. */

@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.NotifiedGroup.Receipt;
 import io.windlass.metrics.alerting.NotifiedGroup.Timer;
+import io.windlass.metrics.alerting.Pager.Recipients;
 import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alerting.routing.RouteNode;
@@ -229,13 +230,13 @@ final class Dispatcher {
                 receipt = receipt.with(keys(group.audible().stream()), true).dueAt(now + integration.delayMillis(), 0);
             }
             String prefix = key + " ";
-            all.add(new Destination(
-                    group, key, integration, to -> !notice.receipts().containsKey(prefix + to), receipt));
-            notice.receipts().forEach((other, own) -> {
-                if (other.startsWith(prefix)) {
-                    all.add(new Destination(group, other, integration, to -> other.equals(prefix + to), own));
-                }
-            });
+            Set<String> apart = notice.receipts().keySet().stream()
+                    .filter(other -> other.startsWith(prefix))
+                    .map(other -> other.substring(prefix.length()))
+                    .collect(Collectors.toSet());
+            all.add(new Destination(group, key, integration, new Recipients(apart, false), receipt));
+            apart.forEach(to -> all.add(new Destination(
+                    group, prefix + to, integration, new Recipients(Set.of(to), true), notice.receipt(prefix + to))));
         }
         return all;
     }

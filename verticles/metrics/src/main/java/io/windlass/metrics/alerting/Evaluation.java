@@ -134,7 +134,8 @@ final class Evaluation {
 
     private List<Series> ask(SampleSource from, String query, SampleBudget budget) {
         QueryResult answer = budget.run(() -> {
-            QueryResult result = new Engine(from).instant(query, queriedAt, budget);
+            QueryResult result =
+                    new Engine(from).withSubqueryStep(group::subqueryMillis).instant(query, queriedAt, budget);
             budget.takeBytes((long) RESULT_BYTES * result.series().size());
             return result;
         });

@@ -11,11 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Finds the silences and inhibitions that apply to alerts. */
 final class Muting {
 
-    private record Active(String id, List<Matcher> conditions) {}
+    private record Active(Silence silence, List<Matcher> conditions) {}
 
     /**
      * The firing sources of a rule, by the labels that they share with their targets.
@@ -44,7 +45,7 @@ final class Muting {
     Muting(AlertState board, Collection<SentAlert> alerts, long now) {
         for (Silence silence : board.silences.values()) {
             if (silence.state(now).equals("active")) {
-                index(new Active(silence.id(), silence.conditions()));
+                index(new Active(silence, silence.conditions()));
             }
         }
         for (InhibitRule rule : board.inhibitions) {
@@ -77,6 +78,19 @@ final class Muting {
 
     /** The silences that cover an alert. */
     List<String> silencedBy(SentAlert alert) {
+        return silences(alert).map(Silence::id).sorted().toList();
+    }
+
+    /** Whether an alert is silenced, and fired before that. */
+    boolean isSilencedLater(SentAlert alert) {
+        return silences(alert)
+                        .mapToLong(one -> Silence.millis(one.startsAt()))
+                        .min()
+                        .orElse(0)
+                > alert.alert().firedAt();
+    }
+
+    private Stream<Silence> silences(SentAlert alert) {
         Labels labels = alert.labels();
         List<Active> candidates = new ArrayList<>(unindexed);
         for (int i = 0; i < labels.size(); i++) {
@@ -84,9 +98,7 @@ final class Muting {
         }
         return candidates.stream()
                 .filter(silence -> Matchers.match(silence.conditions(), alert.labels()))
-                .map(Active::id)
-                .sorted()
-                .toList();
+                .map(Active::silence);
     }
 
     /** The alerts that inhibit {@code alert}, one for each rule. An unconfirmed one inhibits only its like. */

@@ -3,6 +3,8 @@ package io.windlass.metrics.alerting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.wire.Urls;
+import io.windlass.metrics.alerting.Pager.Page;
+import io.windlass.metrics.alerting.Pager.Recipients;
 import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.Integration;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** The endpoints of receivers and of the template files that they call. */
 public final class ReceiversApi {
@@ -109,10 +110,11 @@ public final class ReceiversApi {
         AlertGroup group = testGroup(query.name(), true, now);
         List<CompletableFuture<Trial>> trials = new ArrayList<>();
         for (Integration integration : receiver.integrations()) {
-            trials.add(trial(tenant, integration, group));
+            trials.add(trial(tenant, receiver, integration, group));
         }
         if (receiver.alertmanager() != null) {
-            trials.add(handOver(tenant, receiver.alertmanager().url(), group));
+            Page page = new Page(tenant, "", group, Recipients.ALL);
+            trials.add(trial("alertmanager", receiver.alertmanager().url(), receiver, page));
         }
         List<Trial> results =
                 new ArrayList<>(trials.stream().map(CompletableFuture::join).toList());
@@ -120,7 +122,7 @@ public final class ReceiversApi {
             Integration integration = receiver.integrations().get(i);
             if (integration.way() == Notification.Way.PAGERDUTY
                     && results.get(i).delivered()) {
-                Trial end = trial(tenant, integration, testGroup(query.name(), false, now))
+                Trial end = trial(tenant, receiver, integration, testGroup(query.name(), false, now))
                         .join();
                 if (!end.delivered()) {
                     results.set(i, new Trial(end.way(), end.to(), true, "the incident is still open: " + end.result()));
@@ -144,22 +146,15 @@ public final class ReceiversApi {
                 now);
     }
 
-    private CompletableFuture<Trial> handOver(int tenant, String url, AlertGroup group) {
-        long now = group.now();
-        var call = AlertmanagerClient.call(tenant, url, group.alerts(), now);
-        return trial("alertmanager", url, done -> rounds.outside().send(call, result -> done.accept(Sent.of(result))));
-    }
-
-    private CompletableFuture<Trial> trial(int tenant, Integration integration, AlertGroup group) {
+    private CompletableFuture<Trial> trial(int tenant, Receiver receiver, Integration integration, AlertGroup group) {
+        String to = integration.notifications(group).get(0).to();
         return trial(
-                integration.way().word(),
-                integration.notifications(group).get(0).to(),
-                done -> rounds.courier().send(tenant, integration, group, to -> true, done));
+                integration.way().word(), to, receiver, new Page(tenant, integration.key(), group, Recipients.ALL));
     }
 
-    private static CompletableFuture<Trial> trial(String way, String to, Consumer<Consumer<Sent>> send) {
+    private CompletableFuture<Trial> trial(String way, String to, Receiver receiver, Page page) {
         CompletableFuture<Sent> answer = new CompletableFuture<>();
-        send.accept(answer::complete);
+        rounds.pager().send(receiver, page, 0, answer::complete);
         return answer.completeOnTimeout(Sent.failed("no answer"), TEST_SECONDS, TimeUnit.SECONDS)
                 .thenApply(sent -> new Trial(way, Urls.masked(to), sent.isDelivered(), sent.words()));
     }

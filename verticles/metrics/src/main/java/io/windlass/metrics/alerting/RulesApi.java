@@ -125,8 +125,10 @@ public final class RulesApi {
             throw AlertingException.invalid("from must be a time in the past, and before to");
         }
         try {
-            return AlertResponse.ok(
-                    new Backtest(rounds.samples(), query.tenant(), rule).run(from, to, query.isAbandoned()));
+            ScrapeNotes notes = new ScrapeNotes(rounds.entries());
+            Backtest test =
+                    new Backtest(rounds.samples(), query.tenant(), rule, () -> notes.subqueryMillis(query.tenant()));
+            return AlertResponse.ok(test.run(from, to, query.isAbandoned()));
         } catch (QueryException trouble) {
             throw trouble.kind() == QueryException.Kind.UNAVAILABLE
                     ? AlertingException.unavailable(trouble.getMessage())

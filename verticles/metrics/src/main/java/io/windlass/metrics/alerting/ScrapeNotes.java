@@ -29,9 +29,9 @@ public final class ScrapeNotes {
     private static final long FRESH_NANOS = 1_000_000_000;
 
     private final Entries entries;
-    private final Map<Integer, KnownOptions> otlp = new ConcurrentHashMap<>();
+    private final Map<Integer, KnownOptions> recent = new ConcurrentHashMap<>();
 
-    private record KnownOptions(OtlpOptions options, long untilNanos) {}
+    private record KnownOptions(OtlpOptions options, Globals globals, long untilNanos) {}
 
     public ScrapeNotes(Entries entries) {
         this.entries = entries;
@@ -98,7 +98,7 @@ public final class ScrapeNotes {
         List<Change> changes = ConfigFiles.changes(CONFIG, text);
         if (!isDryRun) {
             entries.edit(tenant, version, changes);
-            otlp.remove(tenant);
+            recent.remove(tenant);
         }
     }
 
@@ -108,22 +108,37 @@ public final class ScrapeNotes {
      * @throws AlertingException if none are known
      */
     public OtlpOptions otlp(int tenant) {
-        KnownOptions known = otlp.get(tenant);
+        return known(tenant).options();
+    }
+
+    /** The step of a subquery that names none; as fresh as {@link #otlp}. */
+    public long subqueryMillis(int tenant) {
+        try {
+            return known(tenant).globals().subqueryMillis();
+        } catch (AlertingException unknown) {
+            throw QueryException.unavailable("evaluation_interval is unknown: " + unknown.getMessage());
+        }
+    }
+
+    private KnownOptions known(int tenant) {
+        KnownOptions known = recent.get(tenant);
         if (known == null || System.nanoTime() - known.untilNanos() > 0) {
             try {
-                String file = all(tenant).getOrDefault(FILE, "{}");
+                Map<String, String> texts = all(tenant);
+                String file = texts.getOrDefault(FILE, "{}");
                 known = new KnownOptions(
                         OtlpOptions.read(Section.of(StrictReader.read(file)).section("otlp")),
+                        globals(texts),
                         System.nanoTime() + FRESH_NANOS);
             } catch (AlertingException unavailable) {
                 if (known == null) {
                     throw unavailable;
                 }
                 // Each attempt holds up a writer of samples.
-                known = new KnownOptions(known.options(), System.nanoTime() + 30 * FRESH_NANOS);
+                known = new KnownOptions(known.options(), known.globals(), System.nanoTime() + 30 * FRESH_NANOS);
             }
-            otlp.put(tenant, known);
+            recent.put(tenant, known);
         }
-        return known.options();
+        return known;
     }
 }

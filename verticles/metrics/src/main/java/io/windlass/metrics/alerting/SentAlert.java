@@ -5,6 +5,7 @@ import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleGroup;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.series.Labels;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,9 @@ record SentAlert(
             String link = alert.generatorUrl() == null ? "" : alert.generatorUrl();
             if (alert.isOfRule()) {
                 board.externalLabels().forEach(labels::putIfAbsent);
+                if (!relabel(board, labels)) {
+                    return;
+                }
                 link = encoded.computeIfAbsent(
                         links.getOrDefault(alert.rule(), "ALERTS"), query -> link(externalUrl, query));
             }
@@ -60,6 +64,15 @@ record SentAlert(
             all.merge(sent.labels, sent, (one, other) -> one.outlasts(other) ? one : other);
         });
         return List.copyOf(all.values());
+    }
+
+    private static boolean relabel(AlertState board, Map<String, String> labels) {
+        try {
+            return board.relabeling.apply(labels) && !labels.isEmpty();
+        } catch (QueryException tooLong) {
+            // A page with unfinished labels is better than none.
+            return true;
+        }
     }
 
     /** Names an alert by its labels, whichever rule or program it comes from. */

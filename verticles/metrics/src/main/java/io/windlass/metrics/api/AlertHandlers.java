@@ -71,11 +71,13 @@ public final class AlertHandlers {
         add("GET " + file, "Reads a rule file", Scope.READ, parts::rules);
         add(path("PUT " + file, "Creates or replaces a rule file").may("dry_run"), Scope.OPERATE, parts::putRules);
         add("DELETE " + file, "Deletes a rule file", Scope.OPERATE, parts::removeRules);
-        add(
-                "POST /v1/alert-rules/backtest",
-                "Backtests an alerting rule on stored samples",
-                Scope.READ,
-                rules::backtest);
+        // A backtest answers any query, and reads no alert.
+        ApiHandler.Shared samples = new ApiHandler.Shared("metrics", shared.gate(), shared.bodies(), shared.workers());
+        ApiHandler.Call backtest =
+                forwarder.byHolder("backtest", shared.workers(), new AlertCall(rules::backtest, false));
+        all.add(new ApiHandler(samples, Scope.READ, BODY_BYTES, backtest)
+                .at(path("POST /v1/alert-rules/backtest", "Backtests an alerting rule on stored samples")
+                        .takes(DescribedPath.JSON)));
         String route = "/v1/routes/{name}";
         add(path("GET /v1/routes", "Lists the routes").may("limit", "cursor"), Scope.READ, parts::routes);
         add("GET " + route, "Reads a route", Scope.READ, parts::route);
@@ -152,10 +154,9 @@ public final class AlertHandlers {
     private void add(DescribedPath path, Scope scope, Function<AlertRequest, AlertResponse> call) {
         boolean hasBody = path.method().equals("PUT") || path.method().equals("POST");
         ApiHandler.Call here = new AlertCall(call, path.path().startsWith("/api/"));
-        ApiHandler.Call own =
-                path.path().endsWith("/backtest") ? forwarder.byHolder("backtest", shared.workers(), here) : here;
+
         ApiHandler.Call led =
-                !hasBody && EVALUATED.matcher(path.path()).matches() ? forwarder.byLeader(path.path(), own) : own;
+                !hasBody && EVALUATED.matcher(path.path()).matches() ? forwarder.byLeader(path.path(), here) : here;
         int bytes = path.path().equals("/api/v2/alerts") ? ALERTS_BYTES : BODY_BYTES;
         ApiHandler handler = new ApiHandler(shared, scope, hasBody ? bytes : 0, led);
         if (DEFINITION.matcher(path.path()).matches()) {

@@ -56,13 +56,10 @@ public final class ApiForwarder {
     private final SampleHolding holding;
     private final PeerCalls peers;
     private final Workers workers;
-    private final Map<String, Served> calls = new ConcurrentHashMap<>();
+    private final Map<String, PeerCalls.Server> calls = new ConcurrentHashMap<>();
 
     /** The queries of other nodes whose clients have left. */
     private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
-
-    /** A call as this node runs it for the others. */
-    private record Served(Workers pool, ApiHandler.Call call) {}
 
     public ApiForwarder(Vertx vertx, SampleHolding holding) {
         this.vertx = vertx;
@@ -70,8 +67,8 @@ public final class ApiForwarder {
         this.nodes = holding.nodes();
         this.peers = nodes.api();
         this.workers = new Workers(vertx, "samples-colleagues");
-        calls.put(CANCEL, new Served(workers, this::cancel));
-        peers.serve(this::serve);
+        serve(CANCEL, workers, this::cancel);
+        peers.serve(this::dispatch);
     }
 
     /** Wraps a call so that the leader answers it, or this node if the leader is unreachable. */
@@ -81,7 +78,7 @@ public final class ApiForwarder {
 
     /** Like {@link #byLeader(String, ApiHandler.Call)}; {@code pool} runs it for other nodes. */
     ApiHandler.Call byLeader(String name, Workers pool, ApiHandler.Call own) {
-        calls.put(name, new Served(pool, own));
+        serve(name, pool, own);
         return asked -> {
             Optional<ApiAnswer> answer = nodes.leader()
                     .get()
@@ -98,7 +95,7 @@ public final class ApiForwarder {
      * @param pool runs the call for other nodes
      */
     ApiHandler.Call byHolder(String name, Workers pool, ApiHandler.Call own) {
-        calls.put(name, new Served(pool, asked -> holding.hasAll() ? own.answer(asked) : NOT_HERE));
+        serve(name, pool, asked -> holding.hasAll() ? own.answer(asked) : NOT_HERE);
         return asked -> {
             // After a start of all nodes, none has all samples for a moment.
             for (int left = CATCH_UP_PAUSES; left > 0 && !holding.hasAll(); left--) {
@@ -123,7 +120,7 @@ public final class ApiForwarder {
      * ones.
      */
     ApiHandler.Call toHolder(String name, Workers pool, ApiHandler.Call own) {
-        calls.put(name, new Served(pool, asked -> holding.isHolder() ? own.answer(asked) : NOT_HERE));
+        serve(name, pool, asked -> holding.isHolder() ? own.answer(asked) : NOT_HERE);
         return asked -> holding.isHolder()
                 ? own.answer(asked)
                 : askAny(nodes.placed().get(), name, asked).orElseThrow(ApiForwarder::noHolder);
@@ -170,7 +167,7 @@ public final class ApiForwarder {
 
     /** Lets the other nodes that answer carry out a call, and returns their answers. */
     Function<ApiRequest, List<ApiAnswer>> toOthers(String name, ApiHandler.Call own) {
-        calls.put(name, new Served(workers, own));
+        serve(name, workers, own);
         return asked -> nodes.others().stream()
                 .flatMap(node -> ask(node, name, asked, TIMEOUT).stream())
                 .toList();
@@ -178,7 +175,7 @@ public final class ApiForwarder {
 
     /** A call that each node carries out. */
     ApiHandler.Call byAll(String name, ApiHandler.Call own) {
-        calls.put(name, new Served(workers, own));
+        serve(name, workers, own);
         return asked -> {
             boolean isTimed = !nodes.others().isEmpty();
             asked.parameters().withHeader(BEGUN_AT, isTimed ? Long.toString(System.currentTimeMillis()) : "");
@@ -218,7 +215,9 @@ public final class ApiForwarder {
         return ApiAnswer.DONE;
     }
 
-    private ApiRequest asked(Source in) {
+    private ApiRequest asked(byte[] question) {
+        Source in = new Source(question);
+        in.text();
         int tenant = in.u32();
         List<String> path = in.list(in.u8(), Source::text);
         Parameters parameters = new Parameters(in.longText(), "");
@@ -227,13 +226,22 @@ public final class ApiForwarder {
                 tenant, path, parameters, in.raw(in.remaining()), Optional.empty(), () -> cancelled.contains(query));
     }
 
-    private void serve(String node, byte[] question, Consumer<byte[]> onAnswer) {
-        Source in = new Source(question);
-        Served served = calls.get(in.text());
-        if (served != null) {
-            served.pool
-                    .run(node, question.length, () -> served.call.answer(asked(in)))
-                    .onSuccess(answer -> send(answer, onAnswer));
+    /** Answers the questions of other nodes that begin with {@code name}. */
+    public void serve(String name, PeerCalls.Server server) {
+        calls.put(name, server);
+    }
+
+    private void serve(String name, Workers pool, ApiHandler.Call call) {
+        serve(
+                name,
+                (node, question, onAnswer) -> pool.run(node, question.length, () -> call.answer(asked(question)))
+                        .onSuccess(answer -> send(answer, onAnswer)));
+    }
+
+    private void dispatch(String node, byte[] question, Consumer<byte[]> onAnswer) {
+        PeerCalls.Server server = calls.get(new Source(question).text());
+        if (server != null) {
+            server.serve(node, question, onAnswer);
         }
     }
 

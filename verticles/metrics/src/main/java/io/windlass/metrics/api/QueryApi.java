@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -56,13 +57,21 @@ public final class QueryApi {
     private final MetricMetadata metadata;
     private final QueryRoom room;
     private final LongSupplier clock;
+    private final IntToLongFunction subqueryMillis;
 
     /**
      * Questions to these stores.
      *
      * @param clock milliseconds since 1970
+     * @param subqueryMillis the default step of a tenant's subqueries
      */
-    public QueryApi(SampleStores stores, MetricMetadata metadata, QueryRoom room, LongSupplier clock) {
+    public QueryApi(
+            SampleStores stores,
+            MetricMetadata metadata,
+            QueryRoom room,
+            LongSupplier clock,
+            IntToLongFunction subqueryMillis) {
+        this.subqueryMillis = subqueryMillis;
         this.room = room;
         this.stores = stores;
         this.metadata = metadata;
@@ -198,8 +207,8 @@ public final class QueryApi {
         return stores.find(asked.tenant()).<SampleSource>map(store -> store).orElse(SampleSource.EMPTY);
     }
 
-    private static Engine engine(ApiRequest asked, SampleSource samples) {
-        Engine engine = new Engine(samples);
+    private Engine engine(ApiRequest asked, SampleSource samples) {
+        Engine engine = new Engine(samples).withSubqueryStep(() -> subqueryMillis.applyAsLong(asked.tenant()));
         return asked.parameters()
                 .duration("lookback_delta")
                 .filter(millis -> millis > 0)

@@ -116,6 +116,7 @@ public final class ScrapeApi {
 
     ApiAnswer putFile(ApiRequest asked) throws IOException {
         PrometheusConfig config = PrometheusConfig.read(ScrapeJob.tree(asked.body()), Matchers.limit());
+        PrometheusConfig.alertRelabeling(config.file(), Matchers.limit());
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }

@@ -212,6 +212,10 @@ public final class ScrapeDuty {
         }
     }
 
+    public long subqueryMillis(int tenant) {
+        return notes.subqueryMillis(tenant);
+    }
+
     public Future<Void> stop() {
         isStopped = true;
         return workers.close();

@@ -24,6 +24,11 @@ public record Globals(
                 global.duration("rule_query_offset").orElse(0L));
     }
 
+    /** The step of a subquery that names none. */
+    public long subqueryMillis() {
+        return evaluationIntervalMillis.orElse(EVALUATION_MILLIS);
+    }
+
     /** Reads them from a whole file that has been accepted. */
     public static Globals ofFile(String text) {
         return read(Section.of(StrictReader.read(text)).section("global"));

@@ -3,6 +3,7 @@ package io.windlass.metrics.promql;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Grid;
 import io.windlass.metrics.promql.series.Series;
+import java.util.function.LongSupplier;
 
 /**
  * The state that all parts of a query share.
@@ -16,17 +17,15 @@ record Context(
         Columns columns,
         Remarks remarks,
         NativeHistograms histograms,
-        long lookbackMillis) {
+        long lookbackMillis,
+        LongSupplier subqueryMillis) {
 
     /** The default lookback: a selector ignores samples older than this. */
     static final long LOOKBACK_MILLIS = 300_000;
 
-    /** The default step of a subquery. */
-    static final long SUBQUERY_STEP_MILLIS = 60_000;
-
     /** The same query over a store that has only {@code series}. */
     Context over(Series series) {
         SampleSource one = (matchers, from, to, same, reader) -> reader.accept(series);
-        return new Context(one, budget, grid, columns, remarks, histograms, lookbackMillis);
+        return new Context(one, budget, grid, columns, remarks, histograms, lookbackMillis, subqueryMillis);
     }
 }

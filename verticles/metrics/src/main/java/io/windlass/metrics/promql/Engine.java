@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Answers queries over a store of samples. Safe for several threads if the store is. */
@@ -23,9 +24,13 @@ public final class Engine {
     /** The most samples of a series that a range query may ask for. */
     public static final int MAX_POINTS = 11_000;
 
+    /** The step of a subquery that names none, unless the engine has another. */
+    public static final long SUBQUERY_MILLIS = 60_000;
+
     private final SampleSource source;
     private final boolean experimental;
     private final long lookbackMillis;
+    private final LongSupplier subqueryMillis;
 
     public Engine(SampleSource source) {
         this(source, false);
@@ -39,10 +44,11 @@ public final class Engine {
      *     them
      */
     Engine(SampleSource source, boolean experimental) {
-        this(source, experimental, Context.LOOKBACK_MILLIS);
+        this(source, experimental, Context.LOOKBACK_MILLIS, () -> SUBQUERY_MILLIS);
     }
 
-    private Engine(SampleSource source, boolean experimental, long lookbackMillis) {
+    private Engine(SampleSource source, boolean experimental, long lookbackMillis, LongSupplier subqueryMillis) {
+        this.subqueryMillis = subqueryMillis;
         this.lookbackMillis = lookbackMillis;
         this.source = source;
         this.experimental = experimental;
@@ -50,7 +56,12 @@ public final class Engine {
 
     /** An engine whose selectors ignore samples older than {@code millis}. */
     public Engine withLookback(long millis) {
-        return new Engine(source, experimental, millis);
+        return new Engine(source, experimental, millis, subqueryMillis);
+    }
+
+    /** An engine that asks {@code millis} for the step of a subquery that names none. */
+    public Engine withSubqueryStep(LongSupplier millis) {
+        return new Engine(source, experimental, lookbackMillis, millis);
     }
 
     /**
@@ -132,7 +143,7 @@ public final class Engine {
     }
 
     /** The result of this engine for a store with another dialect, unless the store has to evaluate the query. */
-    private static QueryResult overRawSamples(
+    private QueryResult overRawSamples(
             QuerySource store,
             SampleBudget budget,
             Function<Engine, QueryResult> query,
@@ -146,7 +157,7 @@ public final class Engine {
             store.read(matchers, from, to, memory, reader);
         });
         try {
-            QueryResult result = budget.attempt(() -> query.apply(engine));
+            QueryResult result = budget.attempt(() -> query.apply(engine.withSubqueryStep(subqueryMillis)));
             if (!isAsked.get()) {
                 // A Watchdog has no selector, and has to fail with the store.
                 store.instant("vector(1)", System.currentTimeMillis(), budget);
@@ -167,7 +178,8 @@ public final class Engine {
     private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {
         Columns columns = new Columns(experimental);
         NativeHistograms histograms = new NativeHistograms(budget, remarks);
-        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms, lookbackMillis), grid);
+        return new Evaluator(
+                new Context(source, budget, grid, columns, remarks, histograms, lookbackMillis, subqueryMillis), grid);
     }
 
     private static List<Series> samples(Evaluator evaluator, Expression range) {

@@ -243,7 +243,7 @@ final class Evaluator {
         }
         Expression.Subquery subquery = (Expression.Subquery) range;
         Grid seen = seen(range);
-        long step = subquery.stepMillis() == 0 ? Context.SUBQUERY_STEP_MILLIS : subquery.stepMillis();
+        long step = subquery.stepMillis() == 0 ? context.subqueryMillis().getAsLong() : subquery.stepMillis();
         long start = Math.floorDiv(seen.start() - subquery.millis(), step) * step + step;
         long count = seen.end() < start ? 0 : (seen.end() - start) / step + 1;
         if (count == 0) {

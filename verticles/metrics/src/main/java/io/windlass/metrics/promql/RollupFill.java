@@ -77,7 +77,9 @@ final class RollupFill {
     String warning() {
         return "samples of this age are rollups with a resolution of one "
                 + (totals.resolutionMillis() > MINUTE_MILLIS ? "hour (1h)" : "minute (1m)")
-                + ": values between the kept samples are averages";
+                + (shape == Shape.ALL_VALUES || shape == Shape.STEP
+                        ? ": this function needs raw samples, so its result may be far off"
+                        : ": values between the kept samples are averages");
     }
 
     Series filled(SampleBudget budget) {

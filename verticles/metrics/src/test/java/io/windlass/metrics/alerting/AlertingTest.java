@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.Vertx;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleFile;
 import io.windlass.metrics.alerting.rules.RuleGroup;
@@ -313,17 +313,13 @@ class AlertingTest {
     void anAlertmanagerGetsChangesAtOnceAndRepeatsEveryMinute() {
         watched.put(Kind.RECEIVER, "oncall", "{\"alertmanager\":{\"url\":\"http://am:9093/\"}}");
         List<Long> validMillis = new ArrayList<>();
-        AlertmanagerClient relay = new AlertmanagerClient(
-                0,
-                (call, onResult) -> {
-                    HttpCall post = (HttpCall) call;
-                    assertEquals("http://am:9093/api/v2/alerts", post.url());
-                    String end = Json.read(post.body(), JsonNode.class)
-                            .at("/0/endsAt")
-                            .asText();
-                    validMillis.add(Silence.millis(end) - watched.now());
-                },
-                new NotificationMeters());
+        Vertx vertx = Vertx.vertx();
+        AlertmanagerClient relay = AlertmanagerClientTest.client(vertx, (call, onResult) -> {
+            HttpCall post = (HttpCall) call;
+            assertEquals("http://am:9093/api/v2/alerts", post.url());
+            String end = Json.read(post.body(), JsonNode.class).at("/0/endsAt").asText();
+            validMillis.add(Silence.millis(end) - watched.now());
+        });
 
         for (int second = 0; second < 180; second++) {
             disk("a", second < 120 ? 0.95 : 0.5);
@@ -331,6 +327,7 @@ class AlertingTest {
             relay.run(watched.board(), "", watched.now());
         }
 
+        vertx.close().await();
         assertEquals(List.of(240_000L, 240_000L, 0L), validMillis);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.metrics.promql.series.Series;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,5 +203,31 @@ class EvaluationTest {
         watched.set(0, "__name__", "up");
         watched.pass(1);
         assertEquals(List.of("Down FIRING"), firing());
+    }
+
+    @Test
+    void relabelingDropsAndChangesTheAlertsOfRulesUnlessItIsWrong() {
+        Watched own = new Watched();
+        own.rules("{interval: 1s, rules: [{alert: A, expr: vector(1)}, {alert: B, expr: vector(1)}]}");
+        own.post("[{\"labels\":{\"alertname\":\"B\",\"by\":\"post\"}}]");
+        own.pass(2);
+        Map<String, List<String>> expected = Map.of(
+                "{source_labels: [alertname], regex: B, action: drop}, {target_label: by, replacement: rule}",
+                List.of("A rule", "B post"),
+                "{action: wrong}",
+                List.of("A null", "B null", "B post"));
+
+        expected.forEach((steps, sent) -> {
+            ConfigFiles.changes("prometheus", "alerting: {alert_relabel_configs: [" + steps + "]}").stream()
+                    .filter(change -> !change.text().isEmpty())
+                    .forEach(change -> own.put(change.kind(), change.name(), change.text()));
+            assertEquals(
+                    sent,
+                    SentAlert.all(own.board(), "").stream()
+                            .map(one -> one.labels().get("alertname") + " "
+                                    + one.labels().asMap().get("by"))
+                            .sorted()
+                            .toList());
+        });
     }
 }

@@ -74,7 +74,8 @@ class OutsideQueryTest {
                 stores,
                 new MetricMetadata(SampleRoom.unlimited().memory()),
                 new QueryRoom(new MemoryPool("queries", 1_200_000), 1),
-                () -> NOW);
+                () -> NOW,
+                tenant -> 60_000);
     }
 
     @AfterEach

@@ -46,7 +46,8 @@ class QueryApiTest {
                 stores,
                 new MetricMetadata(SampleRoom.unlimited().memory()),
                 new QueryRoom(memory, 1),
-                () -> now += stepMillis);
+                () -> now += stepMillis,
+                tenant -> 15_000);
         SampleBatch batch = stores.of(0).batch();
         for (String host : List.of("a", "b", "c")) {
             batch.series(Labels.of(Labels.METRIC, "load", "host", host));

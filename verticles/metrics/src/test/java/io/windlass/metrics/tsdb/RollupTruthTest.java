@@ -185,6 +185,10 @@ class RollupTruthTest {
             widened.values().forEach(value -> assertEquals(50, value, 1e-6));
             String warning = range(thin, "sum(up)", MINUTE).warnings().get(0);
             assertTrue(warning.contains(days == 12 ? "minute (1m)" : "hour (1h)"), warning);
+            for (String query : List.of("quantile_over_time(0.95, memory[1h])", "changes(up[1h])")) {
+                assertTrue(range(thin, query, HOUR).warnings().get(0).contains("needs raw samples"), query);
+            }
+            assertFalse(warning.contains("needs raw samples"), warning);
         }
         assertTrue(thin.select(Selectors.parse("up"), 0, now, budget()).get(0).size() < 60);
     }

@@ -141,6 +141,7 @@ public final class RuleFile {
                 name,
                 duration(place, node, "interval"),
                 node.hasNonNull("query_offset") ? duration(place, node, "query_offset") : -1,
+                0,
                 node.path("limit").asInt(0),
                 labels,
                 numbered(read));

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param file the name under which a client has put them
  * @param intervalMillis between evaluations; 0 if the group names none, until it is {@link #timed}
  * @param offsetMillis how far in the past the rules query; likewise -1
+ * @param subqueryMillis the step of a subquery that names none; likewise 0
  * @param limit the greatest number of alerts or samples of a rule, 0 for none
  * @param labels of all rules
  */
@@ -19,6 +20,7 @@ public record RuleGroup(
         String name,
         long intervalMillis,
         long offsetMillis,
+        long subqueryMillis,
         int limit,
         Map<String, String> labels,
         List<Rule> rules) {
@@ -30,7 +32,7 @@ public record RuleGroup(
         long usual = globals.evaluationIntervalMillis().orElse(INTERVAL_MILLIS);
         long interval = Math.max(1_000, intervalMillis == 0 ? usual : intervalMillis);
         long offset = offsetMillis < 0 ? globals.queryOffsetMillis() : offsetMillis;
-        return new RuleGroup(file, name, interval, offset, limit, labels, rules);
+        return new RuleGroup(file, name, interval, offset, globals.subqueryMillis(), limit, labels, rules);
     }
 
     public String key() {

@@ -20,15 +20,14 @@ import java.util.function.LongConsumer;
  */
 public record PrometheusConfig(List<ScrapeJob> jobs, List<RemoteWriteTarget> destinations, Section file) {
     private static final int JOBS_MAX = 1_000;
+    private static final String ALERT_RELABELING = "alert_relabel_configs";
+    private static final String ROUTED = "the node routes alerts itself: upload alertmanager.yml with"
+            + " PUT /v1/alertmanager-config, or hand over to Alertmanager with a receiver";
 
     /** The members that change nothing of what is collected, with what takes their place. */
     private static final Map<String, String> ELSEWHERE = new TreeMap<>(Map.of(
             "rule_files",
             "upload each file with PUT /v1/alert-rules/NAME",
-            "alerting",
-            "the node routes alerts itself, and does not relabel them: upload"
-                    + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
-                    + " over to Alertmanager with a receiver",
             "remote_read",
             "queries read only the samples of this store: copy others with" + " windlass import",
             "storage",
@@ -62,6 +61,14 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<RemoteWriteTarget> des
             }
             jobs.add(ScrapeJob.read(name, job, global, ShortForm.NONE, memory));
         }
+        if (tree.path("alerting").has(ALERT_RELABELING)) {
+            Section alerting = file.section("alerting");
+            alerting.names().stream()
+                    .filter(name -> !name.equals(ALERT_RELABELING))
+                    .forEach(name -> alerting.ignore(name, ROUTED));
+        } else if (file.has("alerting")) {
+            file.ignore("alerting", ROUTED);
+        }
         ELSEWHERE.forEach((name, instead) -> {
             if (file.has(name)) {
                 file.ignore(name, instead);
@@ -74,6 +81,13 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<RemoteWriteTarget> des
         List<RemoteWriteTarget> destinations = RemoteWriteTarget.all(file, memory);
         file.end();
         return new PrometheusConfig(jobs, destinations, file);
+    }
+
+    /** Reads {@code alert_relabel_configs}. A file that 0.5.0 has stored may have wrong ones beside sound jobs. */
+    public static Relabeling alertRelabeling(Section file, LongConsumer memory) {
+        return file.node().path("alerting").isObject()
+                ? Relabeling.read(file.section("alerting"), ALERT_RELABELING, memory)
+                : Relabeling.NONE;
     }
 
     /** Refuses this file if a mistake in it would end a destination of {@code old}, and so drop its queue. */

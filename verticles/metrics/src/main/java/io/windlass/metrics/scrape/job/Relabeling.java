@@ -18,7 +18,7 @@ import java.util.function.LongConsumer;
 
 /** A list of {@code relabel_config}. Thread-safe. */
 public final class Relabeling {
-    static final Relabeling NONE = new Relabeling(List.of());
+    public static final Relabeling NONE = new Relabeling(List.of());
 
     /** The text that all rules may join and write for one set of labels. */
     private static final int CHARS_MAX = 1 << 20;

@@ -1,8 +1,11 @@
 package io.windlass.metrics.scrape.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.config.Section;
 import io.windlass.metrics.promql.limits.QueryException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,12 @@ public record TargetGroup(List<String> targets, Map<String, String> labels) {
      * @throws QueryException if they are malformed
      */
     public static List<TargetGroup> list(byte[] bytes, String meta, String source) {
-        JsonNode all = ScrapeJob.tree(bytes);
+        JsonNode all;
+        try {
+            all = StrictReader.readLeniently(new String(bytes, StandardCharsets.UTF_8));
+        } catch (DecodeException malformed) {
+            throw QueryException.badData(malformed.getMessage());
+        }
         if (!all.isArray() && !all.isMissingNode() && !all.isNull()) {
             throw QueryException.badData(
                     "discovered targets have to be a list, as" + " [{\"targets\":[\"127.0.0.1:9100\"]}]");

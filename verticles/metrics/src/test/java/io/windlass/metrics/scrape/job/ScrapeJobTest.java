@@ -136,4 +136,15 @@ class ScrapeJobTest {
 
         assertTrue(refusal(STATIC + "relabel_configs:\n" + doubling).startsWith("static_configs: "));
     }
+
+    @Test
+    void aRepeatedLabelInADiscoveryFileHasItsLastValue() {
+        for (String file : List.of(
+                "[{\"targets\":[\"a:1\"],\"labels\":{\"env\":\"x\",\"env\":\"y\"}}]\n]",
+                "- {targets: [a:1], labels: {env: x, env: !own y}}")) {
+            assertEquals(
+                    List.of(new TargetGroup(List.of("a:1"), Map.of("env", "y", "__meta", "f"))),
+                    TargetGroup.list(file.getBytes(StandardCharsets.UTF_8), "__meta", "f"));
+        }
+    }
 }
