@@ -7,11 +7,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.edge.node.outbound.ParallelGets;
 import io.windlass.edge.node.outbound.ReadableFiles;
 import io.windlass.edge.node.outbound.ResponseBody;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Durations;
 import io.windlass.metrics.scrape.job.ScrapeOptions;
 import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.scrape.job.TargetSource;
@@ -19,6 +21,8 @@ import io.windlass.metrics.tsdb.Arrival;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Gets the pages of targets, and of servers that list targets. Any thread. */
 public final class ScrapeClient {
@@ -35,7 +39,7 @@ public final class ScrapeClient {
 
     final ReadableFiles files;
 
-    private final ScrapeConnections connections;
+    private final ParallelGets connections;
     private final boolean isLegacy;
 
     /**
@@ -47,7 +51,7 @@ public final class ScrapeClient {
     public ScrapeClient(Vertx vertx, Context context, EgressSettings settings, boolean isLegacy) {
         this.isLegacy = isLegacy;
         this.files = settings.files();
-        this.connections = new ScrapeConnections(vertx, context, settings);
+        this.connections = new ParallelGets(vertx, context, settings);
     }
 
     /** The metrics of a target. */
@@ -57,7 +61,7 @@ public final class ScrapeClient {
         headers.put("X-Prometheus-Scrape-Timeout-Seconds", Numbers.plain(target.timeoutMillis() / MILLIS));
         long limit = options.limits().bodyBytes();
         int bytesMax = limit == 0 ? BYTES_MAX : (int) Math.min(limit, BYTES_MAX);
-        return connections.get(
+        return get(
                 new HttpCall("GET", target.address(), headers, "", as(target.tenant()), options.http()),
                 target.timeoutMillis(),
                 response -> ResponseBody.read(response, bytesMax, bytes -> arrival.take((long) PAGE_EXPANSION * bytes))
@@ -80,11 +84,21 @@ public final class ScrapeClient {
                 "gzip",
                 "X-Prometheus-Refresh-Interval-Seconds",
                 Numbers.plain(listing.refreshMillis() / MILLIS));
-        return connections.get(
+        return get(
                 new HttpCall("GET", listing.url(), headers, "", as(tenant), listing.http()),
                 LIST_MILLIS,
                 response -> ResponseBody.read(response, BYTES_MAX, bytes -> arrival.take((long) LIST_EXPANSION * bytes))
                         .map(Buffer::getBytes));
+    }
+
+    private <T> Future<T> get(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
+        return connections
+                .get(call, timeoutMillis, reader)
+                .recover(why -> Future.failedFuture(
+                        why instanceof TimeoutException
+                                ? new TimeoutException(
+                                        "the time-out of " + Durations.text(timeoutMillis) + " has passed")
+                                : why));
     }
 
     /** The tenant with whose rights the jobs of {@code tenant} reach addresses and list files. */

@@ -132,7 +132,7 @@ class PagerTest extends DeliveryFixture {
     void aNodeThatActsAloneAsksNoOther() {
         failedPage();
         node.isLeaderless = true;
-        node.millis += Duty.PATIENCE_MILLIS;
+        node.millis = Duty.PATIENCE_MILLIS;
 
         next(4);
         assertEquals(List.of(), peer.requests);

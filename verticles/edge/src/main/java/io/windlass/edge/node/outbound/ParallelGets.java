@@ -1,4 +1,4 @@
-package io.windlass.metrics.scrape;
+package io.windlass.edge.node.outbound;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -8,26 +8,20 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.PoolOptions;
-import io.windlass.edge.node.outbound.Egress;
-import io.windlass.edge.node.outbound.EgressSettings;
-import io.windlass.edge.node.outbound.HttpExchanges;
-import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.promql.syntax.Durations;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/** Sends the requests of scrapes side by side. Any thread. */
-final class ScrapeConnections {
+/** Sends many requests side by side, as scrapes need. Any thread. */
+public final class ParallelGets {
     private static final int CONNECT_MILLIS = 10_000;
 
     /**
-     * Scrapes do not wait for a connection. Vert.x allocates a pool's maximum for each address, so only
+     * Requests do not wait for a connection. Vert.x allocates a pool's maximum for each address, so only
      * an address with many requests under way gets a large one.
      */
     private static final int[] POOL_SIZES = {64, 1_024, 20_000};
@@ -38,7 +32,7 @@ final class ScrapeConnections {
     /** The requests under way by host and port; used on {@link #context}. */
     private final Map<String, Integer> busy = new HashMap<>();
 
-    ScrapeConnections(Vertx vertx, Context context, EgressSettings settings) {
+    public ParallelGets(Vertx vertx, Context context, EgressSettings settings) {
         this.context = context;
         for (int size : POOL_SIZES) {
             HttpClientOptions options = new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS);
@@ -47,7 +41,8 @@ final class ScrapeConnections {
         }
     }
 
-    <T> Future<T> get(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
+    /** Sends a request that may be repeated, and reads its response. */
+    public <T> Future<T> get(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
         Promise<T> page = Promise.promise();
         String server = HttpUrl.read(call.url())
                 .map(url -> url.host() + ":" + url.port())
@@ -57,7 +52,6 @@ final class ScrapeConnections {
             Future.succeededFuture(pools.ceilingEntry(count).getValue())
                     .compose(pool -> send(pool, call, timeoutMillis, reader))
                     .onComplete(done -> context.runOnContext(end -> release(server)))
-                    .recover(why -> Future.failedFuture(explained(why, timeoutMillis)))
                     .onComplete(page);
         });
         return page.future();
@@ -84,11 +78,5 @@ final class ScrapeConnections {
 
     private void release(String server) {
         busy.compute(server, (same, count) -> count == 1 ? null : count - 1);
-    }
-
-    private static Throwable explained(Throwable why, long timeoutMillis) {
-        return why instanceof TimeoutException
-                ? new TimeoutException("the time-out of " + Durations.text(timeoutMillis) + " has passed")
-                : why;
     }
 }
