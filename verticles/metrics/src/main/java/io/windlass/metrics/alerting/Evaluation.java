@@ -134,7 +134,8 @@ final class Evaluation {
 
     private List<Series> ask(String query, SampleBudget budget) {
         QueryResult answer = budget.run(() -> {
-            QueryResult result = new Engine(samples).instant(query, queriedAt, budget);
+            QueryResult result =
+                    new Engine(samples).withSubqueryStep(group::subqueryMillis).instant(query, queriedAt, budget);
             budget.takeBytes((long) RESULT_BYTES * result.series().size());
             return result;
         });
