@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -101,7 +100,7 @@ public final class NodeMetrics {
                         config.memory().data(MemoryPart.SERIES),
                         config.memory().pool(MemoryPart.QUERIES),
                         hasDiskRoom,
-                        () -> TimeUnit.NANOSECONDS.toMillis(config.clock().ageNanos())),
+                        config.clock()),
                 new Metrics.Goals(nodes, config.metrics().forward(), out.egress()),
                 out.retentionLog(entries, () -> isEarly),
                 config.access().isLegacy());

@@ -32,10 +32,10 @@ final class Determinism {
             "edge.node.outbound.NodeUserRoutes",
             "edge.node.outbound.RetryAfter",
             "server.backup.Lease",
-            // Samples, and the alerts on them; the store is lent the time by which it deletes.
+            "server.systems.TokenSecrets",
+            // Samples; the store is lent the time by which it deletes.
             "metrics.Metrics",
             "metrics.NodePushes",
-            "metrics.alerting",
             "metrics.api",
             "metrics.forward",
             "metrics.promql",

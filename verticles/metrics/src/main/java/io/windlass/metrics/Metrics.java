@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.kernel.partition.node.Headroom.Shortage;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.api.ApiForwarder;
@@ -67,6 +68,8 @@ public final class Metrics {
     /** The queries that wait for an outside store at once. */
     private static final int OUTSIDE_QUERIES = 32;
 
+    final LongSupplier nodeMillis;
+
     private final Vertx vertx;
     private final SampleStores stores;
     private final MetricMetadata metadata;
@@ -95,7 +98,7 @@ public final class Metrics {
      * @param series the memory for series
      * @param queries the memory for queries
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
-     * @param ageMillis the time that deletion by age goes by
+     * @param clock the node's, by which all goes but the timestamps of samples
      */
     public record Budgets(
             int seriesMax,
@@ -103,7 +106,7 @@ public final class Metrics {
             PartMemory series,
             MemoryPool queries,
             BooleanSupplier hasDiskRoom,
-            LongSupplier ageMillis) {}
+            Clock clock) {}
 
     /** The other nodes and the other store, and the way to that store and to the targets of scrapes. */
     public record Goals(ClusterPeers nodes, ForwardSettings forward, EgressSettings egress) {}
@@ -118,6 +121,7 @@ public final class Metrics {
     public Metrics(
             Vertx vertx, Path directory, Budgets budgets, Goals goals, SharedRetention.Log log, boolean isLegacy) {
         this.vertx = vertx;
+        this.nodeMillis = () -> TimeUnit.NANOSECONDS.toMillis(budgets.clock().epochNanos());
         this.nodes = goals.nodes();
         this.holding = new SampleHolding(nodes, directory);
         this.forwarder = new ApiForwarder(vertx, holding);
@@ -132,8 +136,10 @@ public final class Metrics {
                 vertx,
                 stores,
                 retention::follow,
-                () -> Math.min(clock.getAsLong(), budgets.ageMillis().getAsLong()));
-        this.copies = new ReplicationWorker(vertx, holding, stores, clock);
+                () -> Math.min(
+                        clock.getAsLong(),
+                        TimeUnit.NANOSECONDS.toMillis(budgets.clock().ageNanos())));
+        this.copies = new ReplicationWorker(vertx, holding, stores, nodeMillis);
         this.forwarding = new SampleForwarding(
                 vertx,
                 goals.forward(),

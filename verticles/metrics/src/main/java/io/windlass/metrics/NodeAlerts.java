@@ -170,6 +170,11 @@ public final class NodeAlerts implements Samples {
     }
 
     @Override
+    public long nowMillis() {
+        return metrics.nodeMillis.getAsLong();
+    }
+
+    @Override
     public QueryRoom queries() {
         return metrics.queries();
     }

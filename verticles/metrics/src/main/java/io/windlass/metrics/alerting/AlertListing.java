@@ -17,14 +17,15 @@ import java.util.function.LongConsumer;
 final class AlertListing {
     private static final long GROUPS_CHARS_MAX = 32 << 20;
 
-    private final long now = System.currentTimeMillis();
+    private final long now;
     private final AlertState board;
     private final AlertRequest query;
     private final Muting muting;
     private final List<Matcher> receivers;
     private final List<SentAlert> selected;
 
-    AlertListing(AlertState board, AlertRequest query, String externalUrl) {
+    AlertListing(AlertState board, AlertRequest query, String externalUrl, long now) {
+        this.now = now;
         List<SentAlert> all = SentAlert.all(board, externalUrl);
         List<Matcher> filter = Conditions.of(Map.of(), query.all("filter"));
         LongConsumer memory = Matchers.limit();

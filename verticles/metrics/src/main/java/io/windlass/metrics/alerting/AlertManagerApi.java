@@ -23,12 +23,17 @@ public final class AlertManagerApi {
     private final AlertRounds rounds;
     private final Entries entries;
     private final String version;
-    private final long startedAt = System.currentTimeMillis();
+    private final long startedAt;
 
     public AlertManagerApi(AlertRounds rounds, String version) {
         this.rounds = rounds;
         this.entries = rounds.entries();
         this.version = version;
+        this.startedAt = now();
+    }
+
+    private long now() {
+        return rounds.samples().nowMillis();
     }
 
     private AlertState board(AlertRequest query) {
@@ -62,11 +67,11 @@ public final class AlertManagerApi {
     }
 
     public AlertResponse alerts(AlertRequest query) {
-        return AlertResponse.ok(new AlertListing(board(query), query, rounds.externalUrl()).alerts());
+        return AlertResponse.ok(new AlertListing(board(query), query, rounds.externalUrl(), now()).alerts());
     }
 
     public AlertResponse groups(AlertRequest query) {
-        return AlertResponse.ok(new AlertListing(board(query), query, rounds.externalUrl()).groups());
+        return AlertResponse.ok(new AlertListing(board(query), query, rounds.externalUrl(), now()).groups());
     }
 
     /** Stores the valid alerts of a request, and refuses it if there are others. */
@@ -74,8 +79,7 @@ public final class AlertManagerApi {
         JsonNode sent = PostedAlerts.list(query.body());
         List<String> refusals = entries.exclusively(query.tenant(), () -> {
             AlertState board = board(query);
-            List<String> reasons =
-                    PostedAlerts.note(sent, board, entries.memory(query.tenant()), System.currentTimeMillis());
+            List<String> reasons = PostedAlerts.note(sent, board, entries.memory(query.tenant()), now());
             entries.accept(query.tenant(), board.changes());
             return reasons;
         });
@@ -91,7 +95,7 @@ public final class AlertManagerApi {
         List<Matcher> filter = Conditions.of(Map.of(), query.all("filter"));
         return AlertResponse.ok(board(query).silences.values().stream()
                 .filter(silence -> isMeant(silence, filter))
-                .map(AlertManagerApi::shown)
+                .map(this::shown)
                 .toList());
     }
 
@@ -102,9 +106,9 @@ public final class AlertManagerApi {
         return Matchers.match(filter, Labels.of(texts));
     }
 
-    private static JsonNode shown(Silence silence) {
+    private JsonNode shown(Silence silence) {
         ObjectNode shown = Json.MAPPER.valueToTree(silence);
-        shown.putObject("status").put("state", silence.state(System.currentTimeMillis()));
+        shown.putObject("status").put("state", silence.state(now()));
         return shown;
     }
 
@@ -122,7 +126,7 @@ public final class AlertManagerApi {
 
     public AlertResponse postSilence(AlertRequest query) {
         String newId = UUID.randomUUID().toString();
-        Silence silence = Silence.parse(query.body(), newId, System.currentTimeMillis());
+        Silence silence = Silence.parse(query.body(), newId, now());
         if (!silence.id().equals(newId) && !board(query).silences.containsKey(silence.id())) {
             throw AlertingException.unknown("silence not found");
         }
@@ -135,7 +139,7 @@ public final class AlertManagerApi {
     private void evictExpired(int tenant) {
         Entries.Snapshot stored = entries.load(tenant);
         if (stored.of(Kind.SILENCE).size() + Entries.SHORT_AT_ONCE >= Kind.SILENCE.countMax()) {
-            long now = System.currentTimeMillis();
+            long now = now();
             List<Change> removals = new AlertState(stored)
                     .silences.values().stream()
                             .filter(silence -> silence.end() <= now)
@@ -150,7 +154,7 @@ public final class AlertManagerApi {
     public AlertResponse expire(AlertRequest query) {
         Silence silence = find(query);
         try {
-            note(query, silence.ended(System.currentTimeMillis()));
+            note(query, silence.ended(now()));
         } catch (AlertingException full) {
             // A node without room for the ended silence still admits its removal.
             entries.change(query.tenant(), new Change(Kind.SILENCE, silence.id(), ""));

@@ -134,7 +134,7 @@ public final class AlertRounds {
     }
 
     private void tick() {
-        long now = System.currentTimeMillis();
+        long now = samples.nowMillis();
         boolean isActing = entries.duty().isActing();
         boolean isAlone = entries.duty().isAlone();
         // A process that was frozen or alone, or whose clock has jumped, begins anew as after a restart.
@@ -201,7 +201,7 @@ public final class AlertRounds {
         return new TenantRules(
                 new TenantRules.Ports(
                         tenant, samples, work -> update(tenant, work), entries.memory(tenant), meters, externalUrl()),
-                System.currentTimeMillis());
+                samples.nowMillis());
     }
 
     private void update(int tenant, Consumer<AlertState> work) {
@@ -224,7 +224,7 @@ public final class AlertRounds {
     private void round(int tenant, TenantRules rules) {
         boolean isAlone = entries.duty().isAlone();
         update(tenant, board -> {
-            long now = System.currentTimeMillis();
+            long now = samples.nowMillis();
             if (isAlone) {
                 rules.gap.extend(now);
             }
@@ -236,7 +236,7 @@ public final class AlertRounds {
                 meters.failedRounds.increment();
             }
         });
-        work(ruleWorkers, "marks " + tenant, () -> rules.mark(System.currentTimeMillis()));
+        work(ruleWorkers, "marks " + tenant, () -> rules.mark(samples.nowMillis()));
     }
 
     /** Evaluates a group at {@code due} and at each interval after it. It skips the times that it has missed. */
@@ -244,7 +244,7 @@ public final class AlertRounds {
         if (!run.isCurrent()) {
             return;
         }
-        long left = due - System.currentTimeMillis();
+        long left = due - samples.nowMillis();
         if (left > 0) {
             // Short steps, so that no timer keeps a replaced group in memory.
             vertx.setTimer(Math.min(left, Duty.PATIENCE_MILLIS), timer -> evaluate(run, due, workers));
@@ -252,14 +252,14 @@ public final class AlertRounds {
         }
         long interval = run.group.intervalMillis();
         work(workers, List.of(run, due), () -> {
-            long start = System.currentTimeMillis();
+            long start = samples.nowMillis();
             long at = due + Math.max(0, start - due) / interval * interval;
             try {
                 if (start - tickedAt <= Duty.PATIENCE_MILLIS) {
                     at = run.evaluate(at);
                 }
             } finally {
-                long end = System.currentTimeMillis();
+                long end = samples.nowMillis();
                 WorkerExecutor next = end - start > ROUND_MILLIS ? slowWorkers : ruleWorkers;
                 evaluate(run, at + interval, next);
             }

@@ -46,7 +46,7 @@ record Destination(
         return hasEnds
                 || receipt.isUnsure()
                 || !receipt.firing().containsAll(group.firing())
-                || (at - receipt.at() >= group.route().policy().repeatMillis()
+                || (Math.abs(at - receipt.at()) >= group.route().policy().repeatMillis()
                         && alerts().anyMatch(SentAlert::isConfirmed));
     }
 

@@ -182,11 +182,11 @@ final class Dispatcher {
     }
 
     /** An alert that is older than {@code group_wait} when it arrives has waited enough. */
-    private static long firstFlush(RoutedGroup routed) {
+    private long firstFlush(RoutedGroup routed) {
         long wait = routed.route().policy().waitMillis();
         long first = Long.MAX_VALUE;
         for (SentAlert alert : routed.alerts()) {
-            long arrivedAt = alert.alert().firedAt();
+            long arrivedAt = Math.min(now, alert.alert().firedAt());
             if (alert.firing()) {
                 first = Math.min(first, arrivedAt + (alert.startsAt() + wait < arrivedAt ? 0 : wait));
             }
@@ -196,8 +196,10 @@ final class Dispatcher {
 
     private long nextFlush(RouteNode route, Timer timer) {
         long interval = route.policy().intervalMillis();
-        long intervals = Math.max(1, (now - timer.flushedAt() + interval - 1) / interval);
-        return timer.flushedAt() + intervals * interval;
+        // The clock may have been set back since.
+        long last = Math.min(now, timer.flushedAt());
+        long intervals = Math.max(1, (now - last + interval - 1) / interval);
+        return last + intervals * interval;
     }
 
     private Group group(String key, RoutedGroup routed) {

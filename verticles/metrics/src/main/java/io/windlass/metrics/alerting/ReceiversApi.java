@@ -106,7 +106,7 @@ public final class ReceiversApi {
                             Json.tree(stored).path("locked").asText())
                     : AlertingException.unknown("there is no receiver with this name");
         }
-        long now = System.currentTimeMillis();
+        long now = rounds.samples().nowMillis();
         AlertGroup group = testGroup(query.name(), true, now);
         List<CompletableFuture<Trial>> trials = new ArrayList<>();
         for (Integration integration : receiver.integrations()) {

@@ -120,7 +120,7 @@ public final class RulesApi {
             throw AlertingException.invalid("rule: only rules with 'alert' fire");
         }
         long from = time(wish, "from");
-        long to = Math.min(time(wish, "to"), System.currentTimeMillis());
+        long to = Math.min(time(wish, "to"), rounds.samples().nowMillis());
         if (from > to) {
             throw AlertingException.invalid("from must be a time in the past, and before to");
         }

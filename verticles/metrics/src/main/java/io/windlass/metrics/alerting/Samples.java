@@ -6,6 +6,8 @@ import java.util.Map;
 
 /** The stores of samples of all tenants. */
 public interface Samples {
+    /** The time of the node's clock, by which alerts, silences and pages go. */
+    long nowMillis();
 
     /** The samples of a tenant; none if it has no store. */
     SampleSource of(int tenant);

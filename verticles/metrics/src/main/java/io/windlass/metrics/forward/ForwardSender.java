@@ -47,9 +47,9 @@ final class ForwardSender {
     private long heldBytes;
     private int answers;
     private int failures;
-    private long retryAt;
-    private long warnedAt;
-    private volatile long drainedAt = System.currentTimeMillis();
+    private long retryAt = now();
+    private long warnedAt = now() - 2 * WARN_MILLIS;
+    private volatile long drainedAt = now();
 
     /** The parts that all senders share; {@code sent} and {@code lost} count samples. */
     record Shared(HttpExchanges http, WorkerExecutor workers, LongAdder sent, LongAdder lost) {}
@@ -69,12 +69,12 @@ final class ForwardSender {
     }
 
     boolean isBehind() {
-        return System.currentTimeMillis() - drainedAt > BEHIND_MILLIS;
+        return now() - drainedAt > BEHIND_MILLIS;
     }
 
     /** Sends until the queue is empty or the store fails, unless that is under way or has just failed. */
     synchronized Future<Void> drain() {
-        if (running.isComplete() && System.currentTimeMillis() >= retryAt) {
+        if (running.isComplete() && now() >= retryAt) {
             Promise<Void> done = Promise.promise();
             running = done.future();
             step(done);
@@ -144,8 +144,8 @@ final class ForwardSender {
             shared.sent.add(WriteRequest.samples(request.message()));
         } else if (!answer.isUndone() || !split(request)) {
             shared.lost.add(WriteRequest.samples(request.message()));
-            if (System.currentTimeMillis() - warnedAt > WARN_MILLIS) {
-                warnedAt = System.currentTimeMillis();
+            if (now() - warnedAt > WARN_MILLIS) {
+                warnedAt = now();
                 LOG.warn("{} rejects samples: {}", Urls.masked(to.url()), words);
             }
         }
@@ -167,7 +167,7 @@ final class ForwardSender {
         queue.acknowledge();
         boolean hasMore = queue.hasBacklog();
         if (!hasMore) {
-            drainedAt = System.currentTimeMillis();
+            drainedAt = now();
         }
         return hasMore;
     }
@@ -184,9 +184,14 @@ final class ForwardSender {
         if (failures++ == 0) {
             LOG.warn("{} is unreachable; samples are queued: {}", Urls.masked(to.url()), why);
         }
-        retryAt = System.currentTimeMillis() + Math.max(BACKOFF.millis(failures), 1_000 * secondsMin);
+        retryAt = now() + Math.max(BACKOFF.millis(failures), 1_000 * secondsMin);
         if (answers == 0) {
             release();
         }
+    }
+
+    /** Monotonic milliseconds. */
+    private static long now() {
+        return System.nanoTime() / 1_000_000;
     }
 }

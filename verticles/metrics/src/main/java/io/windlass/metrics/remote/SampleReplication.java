@@ -143,7 +143,7 @@ public final class SampleReplication {
             skip();
             return;
         }
-        WriteRequest.copy(batch, part -> {
+        WriteRequest.write(batch, part -> {
             byte[] samples = Snappy.compress(part);
             send(new Sink(Integer.BYTES + samples.length)
                     .u32(tenant)
@@ -232,10 +232,11 @@ public final class SampleReplication {
     /** Sends a heartbeat; a holder also requests missing samples. Called every second. */
     public void turn() throws IOException {
         long now = clock.getAsLong();
-        if (now - turnedAt > GREETING_MILLIS || others.stream().noneMatch(link::isReachable)) {
+        if (Math.abs(now - turnedAt) > GREETING_MILLIS || others.stream().noneMatch(link::isReachable)) {
             awayAt = now;
         }
         turnedAt = now;
+        minorityAt = Math.min(minorityAt, now);
         if (stores.room().refusal().isPresent()) {
             fullAt = now;
         }

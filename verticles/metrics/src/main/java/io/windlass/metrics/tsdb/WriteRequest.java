@@ -164,23 +164,15 @@ public final class WriteRequest {
         batch.add(time, value);
     }
 
-    /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
+    /** Encodes the samples of a batch without its {@linkplain SampleBatch#losers losers}, as few messages. */
     public static void write(SampleBatch batch, Consumer<byte[]> messages) {
-        write(batch, new BitSet(), MESSAGE_BYTES, messages);
-    }
-
-    /** The same for replicas, without the {@linkplain SampleBatch#losers losers}. */
-    public static void copy(SampleBatch batch, Consumer<byte[]> messages) {
-        write(batch, batch.losers(), COPY_BYTES, messages);
-    }
-
-    private static void write(SampleBatch batch, BitSet omitted, int bytes, Consumer<byte[]> messages) {
+        BitSet omitted = batch.losers();
         int last = omitted.previousClearBit(batch.size() - 1);
         WriteRequestBuilder writer = new WriteRequestBuilder();
         for (int i = omitted.nextClearBit(0); i <= last; i = omitted.nextClearBit(i + 1)) {
             writer.series(batch.series(i).key);
             writer.sample(batch.time(i), batch.value(i));
-            if (writer.length() > bytes || i == last) {
+            if (writer.length() > COPY_BYTES || i == last) {
                 messages.accept(writer.finish());
             }
         }

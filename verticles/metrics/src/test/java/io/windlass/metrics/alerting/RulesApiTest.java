@@ -43,6 +43,11 @@ class RulesApiTest {
     /** One series with a sample a minute from 1970 on. It is 1 in minutes 2 and 10 to 19. */
     private static final class History implements Samples {
         @Override
+        public long nowMillis() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
         public SampleSource of(int tenant) {
             long[] times =
                     LongStream.range(0, 60).map(minute -> minute * 60_000).toArray();

@@ -57,6 +57,23 @@ class TakeOverTest {
     }
 
     @Test
+    void aGroupGoesOnPagingAfterTheClockWasSetBack() {
+        Watched watched = new Watched();
+        watched.rules(RULES);
+        watched.put(Kind.RECEIVER, "r", "{\"phone\":{\"to\":[\"+1555\"]}}");
+        watched.put(Kind.ROUTE, "all", "{\"receiver\":\"r\",\"group_wait_seconds\":3,\"group_interval_seconds\":20}");
+        watched.set(2, "__name__", "load", "host", "a");
+        watched.pass(30);
+        assertEquals(1, watched.messages.size());
+
+        watched.outage(-8 * 3_600);
+        watched.set(2, "__name__", "load", "host", "b");
+        watched.pass(60);
+
+        assertEquals(2, watched.messages.size());
+    }
+
+    @Test
     void anHourlyRuleRecordsNoSecondSampleInItsHour() {
         Watched watched = new Watched();
         watched.rules("{name: g, interval: 1h, rules: [{record: cost, expr: vector(time())}]}");

@@ -97,6 +97,11 @@ final class Watched {
     /** The values of each second without an outage, and the samples of rules. */
     final class Store implements Samples {
         @Override
+        public long nowMillis() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
         public SampleSource of(int number) {
             if (isStoreDown) {
                 throw QueryException.timeout("the store fails");
