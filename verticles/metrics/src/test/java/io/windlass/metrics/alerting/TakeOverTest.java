@@ -67,10 +67,12 @@ class TakeOverTest {
         assertEquals(1, watched.messages.size());
 
         watched.outage(-8 * 3_600);
+        watched.pass(30);
+        watched.messages.clear();
         watched.set(2, "__name__", "load", "host", "b");
         watched.pass(60);
 
-        assertEquals(2, watched.messages.size());
+        assertEquals(1, watched.messages.size());
     }
 
     @Test
