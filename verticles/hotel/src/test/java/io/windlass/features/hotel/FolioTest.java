@@ -268,6 +268,19 @@ class FolioTest {
         assertEquals(List.of(-30_000L, 25_500L, 4_500L), parties());
     }
 
+    @ParameterizedTest
+    @CsvSource({"refunds_fail, refunds_succeed", "dispute_opens, dispute_won"})
+    void voidingACreditStopsItsRefundToACard(String obstacle, String end) {
+        book(true, 100);
+        inn.simulate(inn.id + "-1", obstacle);
+        credit("typo", "40.00");
+
+        voidCredit("typo");
+        inn.simulate(inn.id + "-1", end);
+        has(inn.client.call("GET /v1/reservations/{reservation_id}/folio", inn.id), "'balance':'0.00'");
+        assertEquals(List.of(-30_000L, 25_500L, 4_500L), parties());
+    }
+
     @Test
     void theSellersStatementHasTheOpenHoldsOfBothAccountsInAnyPeriod() {
         book(false, 100);

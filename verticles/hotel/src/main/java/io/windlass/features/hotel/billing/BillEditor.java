@@ -113,7 +113,7 @@ public final class BillEditor {
 
     void voidCredit(String id) {
         credits.cancel(id);
-        payments.keepBack(bill().due());
+        isReleased &= !payments.keepBack(bill().due());
     }
 
     void addCash(String accountId) {
@@ -265,7 +265,9 @@ public final class BillEditor {
     void settle(Tender tender, PaymentOutcome outcome, Standing standing) {
         long revoked = outcome.news() == PaymentOutcome.News.REFUND_REVOKED ? outcome.amount() : 0;
         revoked("", revoked);
-        Tender after = tender.revoking(revoked)
+        long keptBack = Math.max(0, -outcome.amount());
+        isReleased &= keptBack == 0;
+        Tender after = tender.revoking(revoked + keptBack)
                 .told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK)
                 .with(tender.stated(standing, outcome.refusal()));
         long elsewhere = standing.lost() == tender.standing().lost()
@@ -278,11 +280,7 @@ public final class BillEditor {
         }
         advance(tender, after);
         if (!outcome.refundId().isEmpty()) {
-            State refund = switch (outcome.news()) {
-                case REFUND_PENDING -> State.PENDING;
-                case REFUND_FAILED -> State.FAILED;
-                default -> State.SUCCEEDED;
-            };
+            State refund = BillOrders.refundState(outcome.news());
             payments.note(
                     after, refundKind(), new Movement.Progress(refund, 1, outcome.refundId(), outcome.amount(), 0));
             announceIf(refund == State.SUCCEEDED, HotelWebhooks.REFUNDED);

@@ -3,10 +3,12 @@ package io.windlass.features.hotel.billing;
 import io.windlass.features.hotel.rules.OrderSubjects;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.state.Whereabouts;
 import io.windlass.features.payment.orders.PaymentOrder;
+import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.features.wallet.orders.TransferOrder;
 
@@ -26,6 +28,14 @@ record BillOrders(Reservation.Id id, Hotel hotel, Whereabouts whereabouts) {
                 whereabouts.present(id.tenant(), to),
                 movement.amount(),
                 hotel.money().currency());
+    }
+
+    static State refundState(PaymentOutcome.News news) {
+        return switch (news) {
+            case REFUND_PENDING -> State.PENDING;
+            case REFUND_FAILED -> State.FAILED;
+            default -> State.SUCCEEDED;
+        };
     }
 
     static String dates(Stay stay) {

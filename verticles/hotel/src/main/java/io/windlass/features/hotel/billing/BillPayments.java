@@ -246,15 +246,23 @@ final class BillPayments {
         }
     }
 
-    /** Cancels up to {@code amount} of the refunds to accounts that wait, because the guest owes that again. */
-    void keepBack(long amount) {
+    /**
+     * Cancels up to {@code amount} of the refunds that wait or have failed, because the guest owes that again; false if
+     * there are none. Payments have the money of failed refunds to cards, so those end with their answer.
+     */
+    boolean keepBack(long amount) {
         long left = amount;
-        for (Tender one : tenders(Tender::isRetried)) {
+        for (Tender one : tenders(each -> each.owed() > 0 && !each.isAsked())) {
             long part = Math.min(left, one.owed());
-            put(one.revoking(part));
+            long unsent = Math.min(part, one.owed() - one.standing().owed());
+            put(part > unsent ? one.revoking(unsent).asked(false) : one.revoking(unsent));
+            if (part > unsent) {
+                settle(one, unsent - part);
+            }
             refunds.removeIf(each -> part == one.owed() && each.payment() == one.number() && each.isStuck());
             left -= part;
         }
+        return left < amount;
     }
 
     /** Repeats refused refunds. {@code account} gets those of the wallet, or those of cards if there are no others. */

@@ -29,11 +29,16 @@ public record DebtEndings(Payments state, Payment.Id id, Purpose purpose, Moment
 
     /** Gives a failed refund back to its order. */
     public void undoRefund(int index, long amount) {
+        giveBack(index, amount);
+        tellRevoked(amount);
+    }
+
+    /** The same without news to the orderer. */
+    public void giveBack(int index, long amount) {
         Order order = state.payment(id).orders().get(index);
         postings().setAside(order, -amount, purpose);
         postings().withdraw(order, -amount, purpose);
         postings().add(Claims.NONE, purpose);
-        tellRevoked(amount);
     }
 
     /** Withdraws the claim of a failed refund. If it is unknown who bore it, the other refunds are divided anew. */

@@ -77,6 +77,9 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
 
         private long refund(Payments state, Payment payment) {
             PaymentOutcome.Standing standing = state.orderers.get(payment.id()).standing(state);
+            if (order.total() < 0) {
+                return -Math.min(-order.total(), standing.owed());
+            }
             long refundable = state.books.standing(payment).refundable(payment, 0);
             return standing.phase() == PaymentOutcome.Phase.PAID
                     ? Math.max(0, Math.min(order.total() - standing.gone(), refundable))

@@ -1,6 +1,7 @@
 package io.windlass.features.payment.orders;
 
 import io.windlass.features.payment.charges.SalePostings;
+import io.windlass.features.payment.claims.DebtEndings;
 import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.state.Orderer;
 import io.windlass.features.payment.state.Payment;
@@ -10,6 +11,7 @@ import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.PaymentOutcome.News;
 import io.windlass.features.payment.state.PaymentOutcome.Standing;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.record.Message;
@@ -72,7 +74,10 @@ public sealed interface OrderEvent extends PaymentEvent {
         }
     }
 
-    /** The ordering feature has asked for a statement, after a refund of {@code amount} minor units. */
+    /**
+     * The ordering feature has asked for a statement, after a refund of {@code amount} minor units. A negative amount
+     * is that of the failed refunds that it has given up.
+     */
     @Message(value = 0x07EC, format = 4)
     record OrderedSettled(OrderCommand.SettleOrdered cause, long amount)
             implements OrderEvent, ComputedEvent<Payments> {
@@ -95,6 +100,9 @@ public sealed interface OrderEvent extends PaymentEvent {
                 } else {
                     refunds.beginTo(refund, order.payee());
                 }
+            } else if (amount < 0) {
+                new DebtEndings(state, orderer.id(), Purpose.of("cancelled refund", payment.orElseThrow()), moment)
+                        .giveBack(0, -amount);
             }
             new PaymentOutcome(orderer.subject(), News.GIVEN_BACK, 0, amount)
                     .send(
