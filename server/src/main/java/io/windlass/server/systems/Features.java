@@ -55,7 +55,7 @@ public final class Features {
             feature.webhookEvents()
                     .forEach(name -> announcers.put(name, feature.access().system()));
         }
-        PublishingFeature<?> wallet = new WalletFeature(announcers, HotelFeature.PREFIXES);
+        PublishingFeature<?> wallet = new WalletFeature(announcers, HotelFeature.prefixes(payments));
         var ownEvents = Stream.concat(wallet.webhookEvents().stream(), announcers.keySet().stream())
                 .collect(Collectors.toSet());
         return List.of(

@@ -9,6 +9,7 @@ import io.windlass.edge.client.Windlass;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.payment.StripeStandIn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -28,13 +29,16 @@ class SellersAccountsIT {
     @TempDir
     private Path directory;
 
+    private StripeStandIn stripe;
     private KeyedNode node;
     private Client owner;
     private Client clerk;
 
     @BeforeEach
     void sell() throws IOException {
-        node = new KeyedNode(directory, launch -> launch.with("groups.money.partitions=4"));
+        stripe = new StripeStandIn();
+        node = new KeyedNode(
+                directory, launch -> launch.with("groups.money.partitions=4").with("stripe.url=" + stripe.url()));
         owner = node.owner();
         clerk = node.key(0, "wallet:write", "wallet:read");
         owner.put("/v1/accounts/world", Bodies.account("external")).expect(201);
@@ -52,6 +56,7 @@ class SellersAccountsIT {
     @AfterEach
     void stop() {
         node.close();
+        stripe.close();
     }
 
     private static String json(String text) {
@@ -133,6 +138,42 @@ class SellersAccountsIT {
 
         clerk.post("/v1/transfers/taken/reverse", fromPayable.formatted("u-1")).expect(403);
         clerk.post("/v1/transfers/fine/reverse", fromPayable.formatted("u-2")).expect(403);
+    }
+
+    @Test
+    void theCaptureOfAHoldFromBeforeTheSellerNeedsTheRightToRaiseItsMoney() {
+        String account = "payments:payable:s2";
+        String capture = json("{'from_account':'world','transaction_id':'taken'}");
+        clerk.put("/v1/accounts/" + account, json("{'currency':'USD','affinity':true}"))
+                .expect(201);
+        clerk.post("/v1/holds", Bodies.transfer("world", account, "7.00", "early"))
+                .has("/status", "HELD");
+        owner.put("/v1/sellers/s2", json("{'name':'Maps','currency':'USD'}")).expect(201);
+
+        clerk.post("/v1/holds/early/capture", capture).expect(403);
+        owner.post("/v1/holds/early/capture", capture).expect(200);
+        Await.until(
+                () -> owner.get("/v1/sellers/s2/balance"),
+                got -> got.at("/payable").equals("7.00"));
+    }
+
+    @Test
+    void adjustmentsMoveWithTheMoneyAndStayOnItsStatement() {
+        String statement = "/v1/sellers/s1/statement";
+        owner.post("/v1/transfers", Bodies.transfer("world", PAYABLE, "5.00", "bonus"))
+                .expect(200);
+        owner.post("/v1/holds", Bodies.transfer("world", PAYABLE, "7.00", "early"))
+                .has("/status", "HELD");
+        owner.put("/v1/psp/stripe", json("{'secret_key':'sk_test_1','webhook_secret':'whsec_1'}"))
+                .expect(201);
+
+        String capture = json("{'from_account':'world','transaction_id':'taken'}");
+        Await.until(() -> owner.post("/v1/holds/early/capture", capture), got -> got.status() != 503)
+                .expect(400);
+        owner.get(statement).has("/adjustments/lines/0/kind", "");
+        owner.delete("/v1/psp/stripe").expect(200);
+        owner.get(BALANCE).has("/payable", "32.00");
+        owner.get(statement).has("/adjustments/lines/0/amount", "5.00").has("/adjustments/lines/1/kind", "");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.hotel;
 
 import io.windlass.features.hotel.HotelFeature;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
@@ -58,7 +59,8 @@ public final class HotelSimulation {
         Chance chance = new Chance(seed);
         // A frame must hold a bill with its results, as those of real nodes do.
         Drawn drawn = Drawn.of(chance.fork()).withFrames(4 << 10);
-        List<Feature<?>> features = List.of(new WalletFeature(Map.of(), HotelFeature.PREFIXES), new HotelFeature());
+        List<Feature<?>> features =
+                List.of(new WalletFeature(Map.of(), HotelFeature.prefixes(PaymentSettings.none())), new HotelFeature());
         BookingNode booking = new BookingNode(chance, drawn, features);
         return booking.run(seed, new HotelSimulation(chance, drawn, features, booking)::live);
     }

@@ -68,7 +68,7 @@ public final class PaymentSimulation {
                 Sealing.NONE);
         int kept = archives ? 0 : Integer.MAX_VALUE;
         return List.of(
-                new WalletFeature(Map.of(), HotelFeature.PREFIXES),
+                new WalletFeature(Map.of(), HotelFeature.prefixes(settings)),
                 new HotelFeature(settings, kept),
                 new PaymentFeature(settings, kept));
     }

@@ -73,10 +73,6 @@ public final class HotelFeature
                 UserDataFeature<Hotels>,
                 DocumentedFeature<Hotels> {
 
-    /** The prefixes that the wallet keeps for hotels and for their payments. */
-    public static final ReservedPrefixes PREFIXES = new ReservedPrefixes(
-            List.of(Hotel.ACCOUNT, PaymentOrder.HOME), List.of(PaymentOrder.HOME), PaymentOrder::companion);
-
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(
@@ -134,6 +130,15 @@ public final class HotelFeature
     /** The number of reservations of all tenants whose money is stuck. */
     public long stuckCount(Hotels committed) {
         return committed.agenda.stuckCount();
+    }
+
+    /** The prefixes that the wallet keeps for hotels and for their payments. */
+    public static ReservedPrefixes prefixes(PaymentSettings settings) {
+        return new ReservedPrefixes(
+                List.of(Hotel.ACCOUNT, PaymentOrder.HOME),
+                List.of(PaymentOrder.HOME),
+                PaymentOrder::companion,
+                PaymentOrder.moves(settings));
     }
 
     @Override

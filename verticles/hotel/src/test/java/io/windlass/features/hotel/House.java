@@ -42,7 +42,8 @@ final class House {
             false,
             Sealing.NONE);
     private static final HotelFeature HOTEL = new HotelFeature(PAYMENTS, 0);
-    private static final WalletFeature WALLET = new WalletFeature(Map.of(), HotelFeature.PREFIXES);
+    private static final WalletFeature WALLET =
+            new WalletFeature(Map.of(), HotelFeature.prefixes(PaymentSettings.none()));
     private static final Pattern MADE = Pattern.compile("\"reservation_id\":\"([^\"]+)\"");
 
     static final String ACTION = "POST /v1/reservations/{reservation_id}/";

@@ -59,7 +59,7 @@ final class StayClient {
 
     private static List<Feature<?>> features(int kept) {
         return List.of(
-                new WalletFeature(Map.of(), HotelFeature.PREFIXES),
+                new WalletFeature(Map.of(), HotelFeature.prefixes(SETTINGS)),
                 new PaymentFeature(SETTINGS, kept),
                 new HotelFeature(SETTINGS, kept));
     }

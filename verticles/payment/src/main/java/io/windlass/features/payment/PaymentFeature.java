@@ -326,8 +326,7 @@ public final class PaymentFeature
         }
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).failures());
-        due.addAll(ModeCommand.due(committed, settings.psp()));
-        due.addAll(ConvertSellers.due(committed));
+        due.addAll(ConvertSellers.before(ModeCommand.due(committed, settings.psp()), committed));
         due.addAll(committed.archive().due(deadlines));
         return due;
     }

@@ -238,6 +238,7 @@ class BalanceEntriesTest {
     void aKeyOfAnotherAccountMovesNoMoney() {
         Shop own = new Shop(Shop.STRIPE);
         own.call("PUT /v1/psp/stripe", "secret_key", "sk_test_a");
+        own.pass(Duration.ZERO);
         own.open("p-1", "o-1");
         own.answer("feed", StripeModel.ok(Map.of("data", List.of(entry("txn_1", "fee", -5, Map.of())))));
         own.call("PUT /v1/psp/stripe", "secret_key", "sk_test_b");

@@ -5,6 +5,8 @@ import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.WalletFeature;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.orders.OwnedAccounts;
 import io.windlass.features.wallet.orders.PostedBalances;
 import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.kernel.answer.Answer;
@@ -32,6 +34,7 @@ import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.Cut;
+import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,14 +52,13 @@ import java.util.function.Supplier;
  * stay pending until {@link #commit}, and {@link #kill} loses them.
  */
 public final class MoneyPartition {
-    static final WalletFeature WALLET = new WalletFeature(
-            Map.of(), new ReservedPrefixes(List.of(Ledger.PREFIX), List.of(Ledger.PREFIX), PaymentOrder::companion));
+    static final WalletFeature WALLET = wallet(ReservedPrefixes.NONE.moves());
 
     /** 2027-01-15T08:00:00Z. */
     static final long START_NANOS = 1_800_000_000_000_000_000L;
 
     public final Hosted<Payments> payments;
-    public final Hosted<?> wallet;
+    public final Hosted<Wallets> wallet;
     private final Tables tables;
     private final Aged aged;
     private final List<Event<?>> log = new ArrayList<>();
@@ -80,9 +82,19 @@ public final class MoneyPartition {
         types.add(Forks.TABLE);
         tables = new Tables(types);
         aged = new Aged(tables.ageing());
-        wallet = new Hosted<>(WALLET);
+        wallet = new Hosted<>(wallet(this::isMoving));
         payments = new Hosted<>(feature);
         commit();
+    }
+
+    private static WalletFeature wallet(OwnedAccounts.Moves moves) {
+        return new WalletFeature(
+                Map.of(),
+                new ReservedPrefixes(List.of(Ledger.PREFIX), List.of(Ledger.PREFIX), PaymentOrder::companion, moves));
+    }
+
+    private boolean isMoving(TableSource source, int tenant, String accountId) {
+        return PaymentOrder.moves(payments.committed.settings()).isDue(source, tenant, accountId);
     }
 
     /** A feature with its two views of the tables. */

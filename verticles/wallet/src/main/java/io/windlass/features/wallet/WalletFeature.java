@@ -261,7 +261,7 @@ public final class WalletFeature
 
     @Override
     public Wallets state(TableSource source) {
-        return new WalletState(source);
+        return new WalletState(source, reserved);
     }
 
     @Override

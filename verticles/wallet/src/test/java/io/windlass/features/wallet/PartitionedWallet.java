@@ -46,7 +46,9 @@ public final class PartitionedWallet {
     static final int PARTITIONS = 4;
 
     private final WalletFeature feature = new WalletFeature(
-            Map.of(), new ReservedPrefixes(List.of("hotel:", "payments:"), List.of(), any -> Optional.empty()));
+            Map.of(),
+            new ReservedPrefixes(
+                    List.of("hotel:", "payments:"), List.of(), any -> Optional.empty(), ReservedPrefixes.NONE.moves()));
 
     /** Every state follows its tables for ever, so one serves all deliveries of a partition. */
     private final Map<LiveRun<Wallets>, Wallets> senders = new HashMap<>();

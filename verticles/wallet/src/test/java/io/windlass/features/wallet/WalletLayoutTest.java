@@ -49,6 +49,7 @@ import io.windlass.features.wallet.orders.OrderPosting;
 import io.windlass.features.wallet.orders.OrderRefund;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.orders.OwnedAccounts;
+import io.windlass.features.wallet.orders.Ownership;
 import io.windlass.features.wallet.orders.ReservedPrefixes;
 import io.windlass.features.wallet.orders.TransferOrdered;
 import io.windlass.features.wallet.packed.MalformedCodes;
@@ -288,7 +289,13 @@ class WalletLayoutTest {
                 new OrderPosting.PostingOrdered(new OrderPosting(arrival, owned)),
                 "AccountClaimed",
                 new OwnedAccounts.AccountClaimed(new OwnedAccounts.ClaimAccount(new OwnedAccounts.OwnedAccount(
-                        0x37, new AccountOwner("payments", AccountOwner.Access.GUARDED, "advice"), 7))),
+                        0x37,
+                        new AccountOwner(
+                                "payments",
+                                AccountOwner.Access.GUARDED,
+                                "advice",
+                                Ownership.of("/v1/payments", 7, "payments:")),
+                        7))),
                 "RefundCounted",
                 new OrderRefund.RefundCounted(
                         new OrderRefund(

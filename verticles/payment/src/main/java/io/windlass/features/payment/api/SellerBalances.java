@@ -46,12 +46,17 @@ final class SellerBalances {
                 .stuck
                 .debtors
                 .of(one -> one == tenant)
-                .map(seller -> of(
-                        committed,
-                        seller,
-                        seller.psp().orElse(main),
-                        committed.accounts.debt(seller, seller.psp().orElse(main)),
-                        Optional.of(seller.debtSinceNanos()).filter(nanos -> nanos != 0)))
+                .flatMap(seller -> committed
+                        .accounts
+                        .indebted(seller, seller.psp().orElse(main))
+                        .map(psp -> of(
+                                committed,
+                                seller,
+                                psp,
+                                committed.accounts.debt(seller, psp),
+                                Optional.of(seller.debtSinceNanos())
+                                        .filter(nanos -> nanos != 0
+                                                && psp == seller.psp().orElse(main)))))
                 .filter(one -> one.isIn(cursor, Optional.empty()))
                 .sorted(Comparator.comparing(one -> one.id.sellerId()))
                 .toList();
@@ -84,6 +89,6 @@ final class SellerBalances {
                 seller.money().code(),
                 sinceNanos,
                 Optional.of(Ledger.PREFIX
-                        + committed.books.accounts(id.tenant(), psp).name(Ledger.PAYABLE + id.sellerId())));
+                        + committed.accounts.payableName(seller, committed.books.accounts(id.tenant(), psp))));
     }
 }

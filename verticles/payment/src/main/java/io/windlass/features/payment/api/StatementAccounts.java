@@ -1,6 +1,7 @@
 package io.windlass.features.payment.api;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.queries.Home;
 import io.windlass.features.payment.queries.ListWalk;
 import io.windlass.features.payment.sellers.SellerStatement;
@@ -163,7 +164,7 @@ record StatementAccounts(
     /** Adds lines until the page is full, and gives the cursor of the rest. */
     private Step<Payments, Optional<String>> read(
             Request request, ShownAccount account, Optional<String> cursor, List<AccountLine> lines, int page) {
-        long first = Math.max(orders.period().firstNanos(), account.sinceNanos);
+        long first = Math.max(orders.period().firstNanos(), account.sinceNanos == 0 ? 0 : account.sinceNanos + 1);
         long end = orders.period().lastNanos() + 1;
         if (first >= end) {
             return Plan.done(Optional.empty());
@@ -177,7 +178,8 @@ record StatementAccounts(
                             && !"reservation".equals(row.get("kind"))
                             && !(account.isPayable
                                     && "transfer".equals(row.get("kind"))
-                                    && POSTING.matcher(id).matches()))
+                                    && POSTING.matcher(id).matches()
+                                    && !Ledger.REST_MOVED.equals(row.get("description"))))
                     .map(AccountLine::ofRow)
                     .forEach(lines::add);
             return body.next().isPresent() && lines.size() < orders.limit() && page < PAGES_MAX
@@ -200,17 +202,19 @@ record StatementAccounts(
         return why instanceof Rejected no && no.rejection().status() == 404;
     }
 
-    /** An account of the statement. Its lines before {@code sinceNanos} are those of another provider. */
+    /** An account of the statement. Its lines up to {@code sinceNanos} are those of another provider. */
     private record ShownAccount(String id, boolean isPayable, long sinceNanos) {}
 
     private record FindPayable(Seller.Id id) implements RowLookup<Payments, ShownAccount> {
         @Override
         public ShownAccount read(Payments committed, Moment now) {
+            Accounts set = committed.books.accounts(id.tenant(), committed.shownPsp(id.tenant()));
             String account = Ledger.PREFIX
                     + committed
-                            .books
-                            .accounts(id.tenant(), committed.shownPsp(id.tenant()))
-                            .name(Ledger.PAYABLE + id.sellerId());
+                            .sellers
+                            .find(id)
+                            .map(seller -> committed.accounts.payableName(seller, set))
+                            .orElse(set.name(Ledger.PAYABLE + id.sellerId()));
             return new ShownAccount(account, true, committed.ledger.receivers.sinceNanos(id.tenant(), account));
         }
     }

@@ -1,5 +1,7 @@
 package io.windlass.features.payment.legacy;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.features.payment.modes.ModeCommand;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentCommand;
@@ -7,9 +9,9 @@ import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.results.ComputedEvent;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -28,8 +30,40 @@ import java.util.stream.Stream;
 public record ConvertSellers(List<Seller.Id> ids, List<PendingTransfer.Id> refused) implements PaymentCommand {
     private static final int REFUSED_MAX = 32;
 
-    /** The conversions that are due. A cluster refuses them until its format has risen. */
-    public static List<PaymentCommand> due(Payments committed) {
+    /** Puts the due conversions before {@code moves}, or old adjustments would count at the new provider. */
+    public static List<Command<Payments>> before(List<ModeCommand> moves, Payments committed) {
+        List<Command<Payments>> all = new ArrayList<>(due(committed));
+        boolean isConverting = !all.isEmpty()
+                || (committed.ledger.hasOrders()
+                        && committed
+                                .accounts
+                                .unaligned()
+                                .anyMatch(sellers -> sellers.get(0).psp().isEmpty()));
+        moves.forEach(move -> all.add(
+                isConverting && move instanceof ModeCommand.OpenBooks open ? new OpenUnlessConverting(open) : move));
+        return all;
+    }
+
+    /** Only a decision knows whether the format has risen, and with it whether the conversions take place. */
+    private record OpenUnlessConverting(ModeCommand.OpenBooks open) implements Command<Payments> {
+        @Override
+        public int type() {
+            return open.type();
+        }
+
+        @Override
+        public void write(Sink sink) {
+            open.write(sink);
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return state.ledger.isAtomic() ? PaymentCommand.nothing() : open.decide(state, moment);
+        }
+    }
+
+    /** A cluster refuses the conversions until its format has risen. */
+    private static List<PaymentCommand> due(Payments committed) {
         List<List<Seller>> older = committed
                 .accounts
                 .unaligned()
@@ -105,11 +139,7 @@ public record ConvertSellers(List<Seller.Id> ids, List<PendingTransfer.Id> refus
         @Override
         public void compute(Payments state, Moment moment) {
             cause.refused.forEach(id -> state.ledger.repeat(state.postings.get(id), moment));
-            for (Seller.Id id : cause.ids) {
-                Denomination money = state.seller(id).money();
-                state.accounts.adopt(state.seller(id), moment);
-                state.books.noteHolder(id.tenant(), Ledger.FEES + money.code(), money);
-            }
+            cause.ids.forEach(id -> state.accounts.adopt(state.seller(id), moment));
         }
     }
 }

@@ -40,6 +40,7 @@ public sealed interface ModeCommand extends PaymentCommand {
                 .accounts
                 .unaligned()
                 .filter(sellers -> sellers.get(0).psp().isPresent())
+                .filter(sellers -> committed.books.isSorted(sellers.get(0).id().tenant()))
                 .forEach(sellers -> due.add(
                         new AlignSellers(sellers.stream().map(Seller::id).toList())));
         return due;

@@ -70,7 +70,7 @@ public sealed interface ModeEvent extends PaymentEvent {
     record SellersAligned(ModeCommand.AlignSellers cause) implements ModeEvent, ComputedEvent<Payments> {
         @Override
         public void compute(Payments state, Moment moment) {
-            cause.ids().forEach(id -> state.accounts.align(state.seller(id), moment));
+            cause.ids().forEach(id -> state.accounts.alignInSteps(state.seller(id), moment));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.orders;
 
+import io.windlass.features.payment.modes.AccountMoves;
 import io.windlass.features.payment.provider.Fees;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.state.Ledger;
@@ -9,6 +10,7 @@ import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.OwnedAccounts;
 import io.windlass.features.wallet.orders.Ownership;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
@@ -47,6 +49,11 @@ public record PaymentOrder(
                 .map(account -> HOME + account);
     }
 
+    /** The moves of money that follow a change of provider. */
+    public static OwnedAccounts.Moves moves(PaymentSettings settings) {
+        return new AccountMoves(settings.psp());
+    }
+
     /**
      * The reply address of the ordering feature.
      *
@@ -63,6 +70,7 @@ public record PaymentOrder(
      * An order to refund until the buyer has {@code total} minor units back, counting all refunds and chargebacks. So
      * it cannot refund twice. GIVEN_BACK answers it, and from then on every outcome has a statement.
      *
+     * @param total since format 6, a negative one gives up to that much of the failed refunds back to the seller
      * @param payee an account of the wallet; an empty id for the card
      */
     public record Settlement(Back back, Id id, long total, String refundId, TransferOrder.Party payee) {

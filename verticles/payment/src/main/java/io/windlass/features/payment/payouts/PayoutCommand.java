@@ -264,9 +264,10 @@ public sealed interface PayoutCommand extends PaymentCommand {
             }
 
             Seller seller = state.seller(id);
-            Psp psp = state.balancePsp(id.tenant(), ofNode);
-            long debt = state.accounts.debt(seller, psp);
-            if (debt <= 0
+            List<Psp> indebted = state.accounts
+                    .indebted(seller, state.balancePsp(id.tenant(), ofNode))
+                    .toList();
+            if (indebted.isEmpty()
                     && state.ledger
                             .receivers
                             .find(id.tenant(), id.sellerId())
@@ -278,12 +279,16 @@ public sealed interface PayoutCommand extends PaymentCommand {
                         "the debt is in the account " + id.sellerId()
                                 + ", of which payments keep no books: transfer the amount to that account"));
             }
-            if (debt <= 0) {
+            if (indebted.isEmpty()) {
                 return PaymentCommand.done(seller.shown(state));
             }
-            return seller.money().units("amount", amount).equals(Read.good(debt))
-                    ? Outcome.logged(new PayoutEvent.DebtWrittenOff(this, psp, debt))
-                    : Outcome.refused(PaymentRejection.DEBT_DIFFERENT);
+            for (Psp psp : indebted) {
+                long debt = state.accounts.debt(seller, psp);
+                if (seller.money().units("amount", amount).equals(Read.good(debt))) {
+                    return Outcome.logged(new PayoutEvent.DebtWrittenOff(this, psp, debt));
+                }
+            }
+            return Outcome.refused(PaymentRejection.DEBT_DIFFERENT);
         }
     }
 }

@@ -216,7 +216,8 @@ public final class Books {
         state.ledger.move(Position.of(total), to, Purpose.of(Ledger.MOVED), moment);
         totals.put(new ProviderTotal(id, to.isApart(), total.money(), total.balance()));
         if (state.ledger.isAtomic() && to.isApart() && LedgerJournal.isOperators(id.account())) {
-            state.ledger.vacate(id.account(), to, total.money(), moment);
+            state.ledger.vacate(id.account(), to, to.name(id.account()), total.money(), moment);
+            noteHolder(id.tenant(), id.account(), total.money());
         }
     }
 
@@ -240,7 +241,7 @@ public final class Books {
     }
 
     /** Notes that a plain account of the operator has money of the main provider. Called by events only. */
-    public void noteHolder(int tenant, String account, Denomination money) {
+    void noteHolder(int tenant, String account, Denomination money) {
         ProviderTotal.Id id = new ProviderTotal.Id(tenant, main(tenant), account);
         if (!totals.contains(id)) {
             totals.put(new ProviderTotal(id, false, money, 0));

@@ -65,6 +65,9 @@ public final class Ledger {
     /** The step that sets the money of a provider apart. */
     public static final String MOVED = "moved to the accounts of its provider";
 
+    /** The step that moves the adjustments of clients with it. */
+    public static final String REST_MOVED = "the rest of the balance before the change of provider";
+
     /** The accounts that open with their first posting. */
     static final List<String> LATER = List.of(COSTS, SETTLED, TRANSFERRED, OPENING, EXCHANGE, UNALLOCATED, OWED);
 
@@ -172,13 +175,10 @@ public final class Ledger {
                 .forEach((account, amount) -> entry.post(entry.name(from, account), entry.name(to, account), amount));
     }
 
-    /** Moves the rest of a plain account that clients adjust into the set {@code to}, which ends their adjustments. */
-    void vacate(String account, Accounts to, Denomination money, Moment moment) {
-        entry(to, money, Purpose.of(MOVED), moment)
-                .post(
-                        account,
-                        to.name(account),
-                        journal.funds(to.tenant(), account).posted());
+    /** Moves the rest of a plain account that clients adjust to {@code target} in the set {@code to}. */
+    void vacate(String account, Accounts to, String target, Denomination money, Moment moment) {
+        entry(to, money, Purpose.of(REST_MOVED), moment)
+                .post(account, target, journal.funds(to.tenant(), account).posted());
         journal.vacate(to.tenant(), account, money);
     }
 

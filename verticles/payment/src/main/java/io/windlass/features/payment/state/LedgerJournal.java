@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.orders.AccountOwner;
 import io.windlass.features.wallet.orders.Denomination;
@@ -159,7 +160,7 @@ public final class LedgerJournal {
         AccountOwner.Access access = isOf(Ledger.PAYABLE, account)
                 ? AccountOwner.Access.GUARDED
                 : isOperators(account) ? AccountOwner.Access.OPEN : AccountOwner.Access.LOCKED;
-        return new AccountOwner("payments", access, access == AccountOwner.Access.LOCKED ? ADVICE : "");
+        return new AccountOwner("payments", access, access == AccountOwner.Access.LOCKED ? ADVICE : "", OWNERSHIP);
     }
 
     /** Whether an account has the operator's own money. */
@@ -167,8 +168,11 @@ public final class LedgerJournal {
         return Stream.of(Ledger.FEES, Ledger.DIFFERENCES, Ledger.INCOME).anyMatch(kind -> isOf(kind, account));
     }
 
-    /** For a locked account that opens with its first posting, one that opens with its seller. */
+    /** For a locked account that opens with its first posting, one that opens with its seller; if apart, itself. */
     public static Optional<String> companion(String account) {
+        if (Psp.ofAccount(account).isPresent()) {
+            return Optional.of(account);
+        }
         return Ledger.LATER.stream()
                 .flatMap(kind -> Accounts.subject(kind, account).stream())
                 .map(code -> Ledger.PROVIDER + code)

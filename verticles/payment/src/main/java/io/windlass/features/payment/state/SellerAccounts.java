@@ -65,6 +65,15 @@ public final class SellerAccounts {
                 : -payable(seller, psp).posted();
     }
 
+    /** The providers at which a seller has a debt, among {@code first} and the live ones. */
+    public Stream<Psp> indebted(Seller seller, Psp first) {
+        boolean hasLive = seller.psp().isPresent()
+                && state.books.main(seller.id().tenant()).isLive();
+        return (hasLive ? Stream.of(first, Psp.STRIPE_LIVE, Psp.OWN_LIVE) : Stream.of(first))
+                .distinct()
+                .filter(psp -> debt(seller, psp) > 0);
+    }
+
     /** The account with a seller's payable money at a provider. */
     public Funds payable(Seller seller, Psp psp) {
         int tenant = seller.id().tenant();
@@ -82,32 +91,57 @@ public final class SellerAccounts {
 
     private Funds funds(Seller seller, Accounts accounts, String kind) {
         return state.ledger.journal.funds(
-                accounts.tenant(), accounts.name(kind + seller.id().sellerId()));
+                accounts.tenant(),
+                kind.equals(Ledger.PAYABLE)
+                        ? payableName(seller, accounts)
+                        : accounts.name(kind + seller.id().sellerId()));
+    }
+
+    /** The name of a payable account. Up to format 5, a client could take a name that is apart for another currency. */
+    public String payableName(Seller seller, Accounts set) {
+        String name = set.name(Ledger.PAYABLE + seller.id().sellerId());
+        boolean isTaken = set.isApart()
+                && seller.psp().isPresent()
+                && !state.ledger.journal.isBookable(set.tenant(), name, seller.money(), 0);
+        return isTaken ? name + ":" + seller.money().code() : name;
     }
 
     /** The name of a seller's payable account for the money in {@code accounts}. Called by events only. */
     String payableName(Accounts accounts, String sellerId, Moment moment) {
-        Optional<Seller> seller = state.sellers
-                .find(new Seller.Id(accounts.tenant(), sellerId))
-                .filter(one ->
-                        one.psp().filter(psp -> psp != accounts.psp()).isPresent() && accounts.psp() != Psp.NONE);
+        Optional<Seller> found = state.sellers.find(new Seller.Id(accounts.tenant(), sellerId));
+        Optional<Seller> seller = found.filter(
+                one -> one.psp().filter(psp -> psp != accounts.psp()).isPresent() && accounts.psp() != Psp.NONE);
         seller.ifPresent(one -> align(one, moment));
-        return (seller.isPresent() ? state.books.accounts(accounts.tenant(), accounts.psp()) : accounts)
-                .name(Ledger.PAYABLE + sellerId);
+        Accounts set = seller.isPresent() ? state.books.accounts(accounts.tenant(), accounts.psp()) : accounts;
+        return found.map(one -> payableName(one, set)).orElse(set.name(Ledger.PAYABLE + sellerId));
     }
 
     /**
-     * Moves a payable balance out of the plain account, if that now belongs to another provider. Called by events only.
+     * Voids the holds of a payable account that has to be aligned, or aligns it if it has none. One frame takes only so
+     * many voids. Called by events only.
      */
-    public void align(Seller seller, Moment moment) {
+    public void alignInSteps(Seller seller, Moment moment) {
+        int tenant = seller.id().tenant();
+        String account = Ledger.PAYABLE + seller.id().sellerId();
+        Funds funds = state.ledger.journal.funds(tenant, account);
+        if (funds.available() == funds.posted()) {
+            align(seller, moment);
+        } else if (!seller.psp().equals(Optional.of(state.books.main(tenant)))) {
+            state.ledger.journal.vacate(tenant, account, seller.money());
+        }
+    }
+
+    /** Moves a payable balance out of the plain account, if that now belongs to another provider. */
+    private void align(Seller seller, Moment moment) {
         int tenant = seller.id().tenant();
         Psp main = state.books.main(tenant);
         Psp old = seller.psp().orElse(main);
         if (old != main) {
 
             state.sellers.put(seller.with(seller.older(), Optional.of(main)).with(seller.paused(), 0));
+            Accounts to = state.books.accounts(tenant, old);
             state.ledger.vacate(
-                    Ledger.PAYABLE + seller.id().sellerId(), state.books.accounts(tenant, old), seller.money(), moment);
+                    Ledger.PAYABLE + seller.id().sellerId(), to, payableName(seller, to), seller.money(), moment);
         }
     }
 
@@ -125,6 +159,9 @@ public final class SellerAccounts {
                 providers.stream().map(psp -> state.older.at(seller, psp)).toList();
         state.sellers.put(seller.with(Seller.Sums.NONE, Optional.of(main)));
         claim(seller);
+        Stream.of(Ledger.FEES, Ledger.DIFFERENCES)
+                .forEach(kind ->
+                        state.books.noteHolder(tenant, kind + seller.money().code(), seller.money()));
         for (int i = 0; i < providers.size(); i++) {
             adopt(state.seller(seller.id()), providers.get(i), sums.get(i), moment);
         }
@@ -141,7 +178,12 @@ public final class SellerAccounts {
                 .flatMap(account -> Stream.concat(
                         Stream.of(account),
                         Stream.of(Psp.values()).map(psp -> new Accounts(tenant, psp, true).name(account))))
-                .filter(account -> state.ledger.wasOpened(tenant, account))
+                .filter(account -> state.ledger.wasOpened(tenant, account)
+                        || (Psp.ofAccount(account).isPresent()
+                                && state.ledger
+                                        .receivers
+                                        .find(tenant, Ledger.PREFIX + account)
+                                        .isPresent()))
                 .forEach(account -> journal.claim(tenant, account, seller.money()));
         Ledger.accounts(seller).forEach(account -> journal.claim(tenant, account, seller.money()));
     }

@@ -1,6 +1,8 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.kernel.record.OverdueCount;
 import io.windlass.kernel.record.Pages;
@@ -104,13 +106,13 @@ public final class StuckRows {
      * accounts.
      */
     public static final class Debtors implements RecordFollower<Seller> {
-        private static final int ENTRY_BYTES = 112;
+        private static final int ENTRY_BYTES = 144;
 
         private final Payments state;
         private final Map<Integer, Watched> byRow = new HashMap<>();
 
-        /** The name hash of a payable account; empty while the seller keeps its own sum. */
-        private record Watched(int tenant, Optional<Id128> account, long olderPayable) {}
+        /** The name hashes of the plain and the live payable accounts; none while the seller keeps its own sum. */
+        private record Watched(int tenant, List<Id128> accounts, long olderPayable) {}
 
         private Debtors(Payments state) {
             this.state = state;
@@ -122,11 +124,10 @@ public final class StuckRows {
                     .filter(row -> {
                         Watched one = byRow.computeIfAbsent(row, this::watch);
                         return tenants.test(one.tenant)
-                                && one.account
-                                                .flatMap(state.ledger.receivers::find)
-                                                .map(Receivers.Funds::posted)
-                                                .orElse(one.olderPayable)
-                                        < 0;
+                                && (one.olderPayable < 0
+                                        || one.accounts.stream()
+                                                .flatMap(name -> state.ledger.receivers.find(name).stream())
+                                                .anyMatch(funds -> funds.posted() < 0));
                     })
                     .mapToObj(state.sellers::at);
         }
@@ -136,8 +137,13 @@ public final class StuckRows {
             Seller.Id id = seller.id();
             return new Watched(
                     id.tenant(),
-                    seller.psp()
-                            .map(any -> Receivers.name(id.tenant(), Ledger.PREFIX + Ledger.PAYABLE + id.sellerId())),
+                    seller.psp().stream()
+                            .flatMap(psp -> psp == Psp.OWN_LIVE ? Stream.of(psp, Psp.STRIPE_LIVE) : Stream.of(psp))
+                            .map(psp ->
+                                    new Accounts(id.tenant(), psp, !seller.psp().equals(Optional.of(psp))))
+                            .map(set -> Receivers.name(
+                                    id.tenant(), Ledger.PREFIX + state.accounts.payableName(seller, set)))
+                            .toList(),
                     seller.older().payable());
         }
 

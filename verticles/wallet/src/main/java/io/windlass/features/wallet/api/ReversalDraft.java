@@ -15,6 +15,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.orders.OwnerCheck;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.features.wallet.standing.TransferOwner;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
 final class ReversalDraft {
@@ -61,6 +63,9 @@ final class ReversalDraft {
     private LocalDate originalDay = LocalDate.MIN;
 
     private long originalNanos;
+
+    /** The owners that hear of a forced reversal, by their accounts. */
+    private final Map<String, TransferOwner> told = new HashMap<>();
 
     private ReversalDraft(Request request) {
         this.request = request;
@@ -152,7 +157,24 @@ final class ReversalDraft {
         Transfer transfer = paid.transfer;
         noteTime(transfer, paid.bookedAtNanos);
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
-        return single(transfer, paid.money, reversed, reversal -> route(paid, reversal));
+        return findOwners(List.of(transfer))
+                .then(() -> single(transfer, paid.money, reversed, reversal -> route(paid, reversal)));
+    }
+
+    private Step<Wallets, Answer> findOwners(List<Transfer> originals) {
+        List<String> accounts = originals.stream()
+                .flatMap(one -> Stream.of(one.from().text(), one.to().text()))
+                .filter(account -> ForcedReversal.isWanted(request) && account.contains(":"))
+                .distinct()
+                .toList();
+        return Plan.each(
+                        accounts,
+                        account -> OwnerCheck.ownerToTell(tenant, account, originalNanos)
+                                .map(found -> {
+                                    found.ifPresent(one -> told.put(account, one));
+                                    return account;
+                                }))
+                .map(all -> Plan.OK);
     }
 
     /** Money goes back through the stripes of the partition that has the original. */
@@ -192,6 +214,11 @@ final class ReversalDraft {
                     leg.isPresent() ? WalletFields.LEG : WalletFields.PAID,
                     "no leg that has moved money has this index and receiver");
         }
+        return findOwners(parts.stream().map(Transaction.Part::transfer).toList())
+                .then(() -> ofLegs(found, parts));
+    }
+
+    private Step<Wallets, Answer> ofLegs(Transaction found, List<Transaction.Part> parts) {
         if (amounts.size() > 1) {
             return partial(found, parts);
         }
@@ -226,7 +253,6 @@ final class ReversalDraft {
                 Note.ofTransfer(request, List.of())
                         .datedBy(request)
                         .marked(marks)
-                        .ownedBy(owner)
                         .reversing(Optional.of(reversed)));
         return submit(
                 List.of(reversal),
@@ -261,6 +287,10 @@ final class ReversalDraft {
                 Note note = legs.isEmpty() ? Note.of(request).datedBy(request).marked(marks) : Note.NONE;
                 legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
+        }
+        if (legs.stream().anyMatch(one -> one.note().owner().isPresent())) {
+            return invalid(
+                    WalletFields.LEG, "the owner of an account has to hear of this reversal: force one leg at a time");
         }
         return submit(
                 legs,
@@ -337,7 +367,9 @@ final class ReversalDraft {
                 transfer.from(),
                 units,
                 transfer.currency(),
-                note.referenced(reference)
+                note.ownedBy(owner.or(() -> Optional.ofNullable(told.getOrDefault(
+                                transfer.from().text(), told.get(transfer.to().text())))))
+                        .referenced(reference)
                         .ofLeg(Remark.of("", Metadata.NONE, transfer.note().ownReference())));
     }
 

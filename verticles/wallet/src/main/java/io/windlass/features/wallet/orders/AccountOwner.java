@@ -8,8 +8,9 @@ import io.windlass.kernel.record.StoredCode.Code;
  *
  * @param system its name in grants
  * @param advice the routes that move the account's money, for messages
+ * @param mark of its transfers, which a forced reversal gets if the books cannot follow it
  */
-public record AccountOwner(String system, Access access, String advice) {
+public record AccountOwner(String system, Access access, String advice, Ownership mark) {
     /** The transfers that clients may make. */
     public enum Access implements StoredCode {
         /** None. */

@@ -30,6 +30,19 @@ public final class OwnedAccounts {
      */
     public record OwnedAccount(long handle, AccountOwner owner, long sinceNanos) {}
 
+    /** The knowledge of owners about the money that they have yet to move out of their accounts. */
+    public interface Moves {
+        /** Reads the committed rows of the account's partition. */
+        boolean isDue(TableSource tables, int tenant, String accountId);
+    }
+
+    /** The moves of one partition. */
+    public record DueMoves(Moves moves, TableSource tables) {
+        boolean has(int tenant, String accountId) {
+            return moves.isDue(tables, tenant, accountId);
+        }
+    }
+
     public OwnedAccounts(TableSource source) {
         this.rows = ROWS.in(source);
     }

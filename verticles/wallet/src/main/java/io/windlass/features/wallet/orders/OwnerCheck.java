@@ -2,8 +2,10 @@ package io.windlass.features.wallet.orders;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.TransferOwner;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -21,10 +23,13 @@ import java.util.Optional;
  * submitted, whatever its route. A repeated request always passes, so that it gets its first answer.
  *
  * @param scope the name hash of the payer or the hold under which the request has its id
- * @param reversedAtNanos the time of the payment that the request reverses, or {@link Long#MAX_VALUE}
+ * @param originalNanos the time of the payment that it reverses or the hold that it captures, or {@link Long#MAX_VALUE}
  */
-public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses, long reversedAtNanos)
+public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses, long originalNanos)
         implements Plan<Wallets> {
+    private static final Unavailable MOVING = new Unavailable(
+            Unavailable.Reason.STARTING, "the owner of an account is moving its money: send the same request again");
+
     public OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> uses) {
         this(caller, scope, id, uses, Long.MAX_VALUE);
     }
@@ -83,8 +88,7 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
                         ? Plan.refuse(new Malformed(
                                 FieldType.INVALID_FIELD,
                                 "account_id",
-                                "the owner of " + companion + " opens " + accountId
-                                        + " with its first posting: choose another id"))
+                                "the server opens " + accountId + " with its first posting: choose another id"))
                         : Plan.done(Plan.OK));
     }
 
@@ -93,20 +97,33 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
         return Plan.each(
                         uses.stream().filter(use -> use.accountId.contains(":")).toList(), this::check)
                 .map(all -> Plan.OK)
-                .recover(why -> why instanceof Malformed
+                .recover(why -> why instanceof Malformed || why.equals(MOVING)
                         ? Plan.readAll(partitions, new FindId(scope, id.value()))
                                 .then(found -> found.contains(true) ? Plan.done(Plan.OK) : Plan.refuse(why))
                         : Plan.refuse(why));
     }
 
     private Step<Wallets, Answer> check(Use use) {
-        return Plan.read(route(use), new FindOwner(Wallets.name(caller.tenant(), use.accountId)))
-                .then(found -> found.map(owned -> check(use, owned)).orElse(Plan.done(Plan.OK)));
+        return find(caller.tenant(), use.accountId)
+                .then(found -> found.map(one -> check(use, one.owned)).orElse(Plan.done(Plan.OK)));
+    }
+
+    private static Step<Wallets, Optional<Found>> find(int tenant, String accountId) {
+        return Plan.read(Route.of(tenant, accountId), new FindOwner(tenant, accountId))
+                .then(found -> found.filter(Found::isMoving).isPresent() ? Plan.refuse(MOVING) : Plan.done(found));
+    }
+
+    /** The owner that has to hear of a forced reversal, if only force reverses a payment of that time on an account. */
+    public static Step<Wallets, Optional<TransferOwner>> ownerToTell(int tenant, String accountId, long originalNanos) {
+        return find(tenant, accountId)
+                .map(found -> found.filter(one -> originalNanos < one.owned.sinceNanos()
+                                || one.owned.owner().access() == AccountOwner.Access.LOCKED)
+                        .map(one -> one.owned.owner().mark().stored().ofReversal(one.partition)));
     }
 
     private Step<Wallets, Answer> check(Use use, OwnedAccounts.OwnedAccount owned) {
         AccountOwner owner = owned.owner();
-        boolean isMoved = reversedAtNanos < owned.sinceNanos();
+        boolean isMoved = originalNanos < owned.sinceNanos();
         if (owner.access() == AccountOwner.Access.LOCKED && use.kind != Use.Kind.RELEASE) {
             return Plan.refuse(new Malformed(
                     FieldType.INVALID_FIELD,
@@ -119,7 +136,7 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
                     FieldType.INVALID_FIELD,
                     use.field,
                     owner.system() + " has since moved that money out of " + use.accountId
-                            + ": send a new transfer instead, or force"));
+                            + ": send a new transfer instead; a hold can be voided, and a reversal forced"));
         }
         DebitAuthors authors =
                 new DebitAuthors(route(use), Wallets.name(caller.tenant(), use.accountId), caller.keyId());
@@ -155,10 +172,15 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
         return Route.of(caller.tenant(), use.accountId);
     }
 
-    private record FindOwner(Id128 account) implements RowLookup<Wallets, Optional<OwnedAccounts.OwnedAccount>> {
+    private record Found(OwnedAccounts.OwnedAccount owned, boolean isMoving, int partition) {}
+
+    private record FindOwner(int tenant, String accountId) implements RowLookup<Wallets, Optional<Found>> {
         @Override
-        public Optional<OwnedAccounts.OwnedAccount> read(Wallets state, Moment now) {
-            return OwnedAccounts.of(state).find(state.handleOf(account));
+        public Optional<Found> read(Wallets state, Moment now) {
+            return OwnedAccounts.of(state)
+                    .find(state.handleOf(Wallets.name(tenant, accountId)))
+                    .map(owned -> new Found(
+                            owned, state.part(OwnedAccounts.DueMoves.class).has(tenant, accountId), now.partition()));
         }
     }
 
@@ -166,7 +188,7 @@ public record OwnerCheck(Principal caller, Id128 scope, CommandId id, List<Use> 
         @Override
         public Boolean read(Wallets state, Moment now) {
             return state.handleOf(account) == Wallets.NOBODY
-                    && OwnedAccounts.of(state).has(state.handleOf(companion));
+                    && (companion.equals(account) || OwnedAccounts.of(state).has(state.handleOf(companion)));
         }
     }
 

@@ -28,7 +28,7 @@ import java.util.function.Function;
  * stops them.
  */
 public final class Postings {
-    /** Bounds the frame. Further holds stay open until they end. */
+    /** Bounds the frame. Further holds stay open, and cannot be captured. */
     private static final int VOIDS_MAX = 1_000;
 
     private static final CommandId MOVED = CommandId.of("money-moved");
