@@ -41,6 +41,7 @@ final class PrometheusPair {
                 "prometheus",
                 "--config.file=prometheus.yml",
                 "--storage.tsdb.path=samples",
+                "--web.enable-lifecycle",
                 "--rules.alert.resend-delay=4s");
     }
 
