@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -31,7 +32,7 @@ final class SamplesCommand implements Runnable {
     private static final int CONNECTIONS = 4;
     private static final int WARM_UP_ROUNDS = 40;
     private static final int ROUNDS_IN_AN_HOUR = 240;
-    private static final int QUERIES = 30;
+
     private static final long VISIBLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     @Mixin
@@ -45,6 +46,9 @@ final class SamplesCommand implements Runnable {
             paramLabel = "N",
             description = "measured samples of each series, up to 180 (${DEFAULT-VALUE})")
     private int rounds = 60;
+
+    @Option(names = "--queries", paramLabel = "N", description = "measured range queries (${DEFAULT-VALUE})")
+    private int queries = 50;
 
     private final long endMillis = System.currentTimeMillis() / 1_000 * 1_000;
 
@@ -71,7 +75,12 @@ final class SamplesCommand implements Runnable {
         figures.number("samples_per_s", 1e9 * agents * BATCH * rounds / (System.nanoTime() - start));
         awaitStored(api, written, (long) agents * BATCH * (WARM_UP_ROUNDS + rounds));
         awaitStored(api, queried, (long) BATCH * ROUNDS_IN_AN_HOUR);
-        return figures.number("query_p50_ms", queryMillis(api, queried));
+        queryMillis(api, queried);
+        Optional<Double> before = subject.cpuSeconds();
+        figures.number("query_p50_ms", queryMillis(api, queried));
+        before.ifPresent(seconds ->
+                figures.number("query_cpu_ms", 1e3 * (subject.cpuSeconds().orElseThrow() - seconds) / queries));
+        return figures;
     }
 
     /** Builds the request bodies for each connection; {@code later} more rounds lead up to now. */
@@ -107,7 +116,7 @@ final class SamplesCommand implements Runnable {
         }
     }
 
-    /** The median time of the query, after as many runs for the warm-up. */
+    /** The median time of the query. */
     private double queryMillis(String api, String metric) {
         long end = endMillis / 1_000;
         String url = api
@@ -117,14 +126,14 @@ final class SamplesCommand implements Runnable {
                 + (end - 3_600)
                 + "&end="
                 + end;
-        long[] nanos = new long[2 * QUERIES];
+        long[] nanos = new long[queries];
         for (int i = 0; i < nanos.length; i++) {
             long start = System.nanoTime();
             fetch(url, new byte[0]);
             nanos[i] = System.nanoTime() - start;
         }
-        Arrays.sort(nanos, QUERIES, nanos.length);
-        return nanos[QUERIES + QUERIES / 2] / 1e6;
+        Arrays.sort(nanos);
+        return nanos[queries / 2] / 1e6;
     }
 
     /** Posts a remote_write body, or gets {@code url} if the body is empty. */
