@@ -37,7 +37,7 @@ final class WatchedService {
                 - {alert: Few, expr: 'count by (job) (max by (job, host) (up{job="JOB"}) == 1) < 4'}
                 - {alert: Hot, expr: 'max by (job, sensor) (degrees{job="JOB"}) > %d'}
                 - alert: Torn
-                  expr: sum(opened_total{job="ticker"}) != sum(closed_total{job="ticker"})
+                  expr: sum(opened_total{job="ticker"} offset -1s) != sum(closed_total{job="ticker"} offset -1s)
                   labels: {job: JOB}
                 - record: path:errors:ratio
                   expr: >
@@ -148,7 +148,7 @@ final class WatchedService {
                 .collect(Collectors.joining(", ", "- {job_name: " + job + ", static_configs: [", "]}\n"));
     }
 
-    /** The job whose two equal counters every group compares. Its scrapes often land while a rule runs. */
+    /** The job whose two equal counters every group compares. Its scrapes often land while a rule runs, and the rule looks ahead to see them. */
     String tickerConfig(String address, String monitor) {
         return """
                 - job_name: ticker
