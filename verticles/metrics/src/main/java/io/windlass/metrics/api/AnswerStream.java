@@ -11,9 +11,13 @@ import java.util.List;
 final class AnswerStream extends OutputStream {
     private static final int BYTES_MAX = 1 << 30;
 
+    /** Each piece costs a system call, so they grow with the answer up to this size. */
+    private static final int PIECE_BYTES_MAX = 1 << 16;
+
     private final List<Buffer> pieces = new ArrayList<>();
     private final SampleBudget budget;
     private long bytes;
+    private int room;
 
     AnswerStream(SampleBudget budget) {
         this.budget = budget;
@@ -33,8 +37,13 @@ final class AnswerStream extends OutputStream {
         if (!pieces.isEmpty()) {
             budget.checkTime();
         }
-        budget.takeBytes(length);
-        pieces.add(Buffer.buffer(length).appendBytes(source, offset, length));
+        if (length > room) {
+            room = Math.max(length, (int) Math.min(bytes, PIECE_BYTES_MAX));
+            budget.takeBytes(room);
+            pieces.add(Buffer.buffer(room));
+        }
+        room -= length;
+        pieces.get(pieces.size() - 1).appendBytes(source, offset, length);
     }
 
     List<Buffer> pieces() {

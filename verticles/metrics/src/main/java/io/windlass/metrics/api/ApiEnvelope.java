@@ -25,7 +25,13 @@ final class ApiEnvelope {
     private static final int UNPROCESSABLE = 422;
     private static final int UNAVAILABLE = 503;
     private static final int FAILED = 500;
-    private static final long MILLIS = 1_000;
+    private static final int MILLIS = 1_000;
+
+    /** More than the longest time and value with their brackets. */
+    private static final int SAMPLE_CHARS = 64;
+
+    /** The binary places of a fraction of which ten times fit a long. */
+    private static final int PLACE_BITS = 59;
 
     private ApiEnvelope() {}
 
@@ -110,40 +116,41 @@ final class ApiEnvelope {
     }
 
     private static void result(JsonGenerator json, QueryResult answer, long timeMillis) throws IOException {
+        char[] text = new char[SAMPLE_CHARS];
         switch (answer.type()) {
             case STRING -> {
                 json.writeStartArray();
-                json.writeNumber(seconds(timeMillis));
+                json.writeRawValue(text, 0, seconds(timeMillis, text, 0));
                 json.writeString(answer.text());
                 json.writeEndArray();
             }
-            case SCALAR -> sample(json, answer.series().get(0), 0);
+            case SCALAR -> sample(json, answer.series().get(0), 0, text);
             case VECTOR, MATRIX -> {
                 json.writeStartArray();
                 for (Series series : answer.series()) {
-                    series(json, series, answer.type() == QueryResult.Type.MATRIX);
+                    series(json, series, answer.type() == QueryResult.Type.MATRIX, text);
                 }
                 json.writeEndArray();
             }
         }
     }
 
-    private static void series(JsonGenerator json, Series series, boolean isMatrix) throws IOException {
+    private static void series(JsonGenerator json, Series series, boolean isMatrix, char[] text) throws IOException {
         json.writeStartObject();
         json.writeFieldName("metric");
         labels(json, series.labels());
         if (isMatrix) {
-            samples(json, "values", series, false);
-            samples(json, "histograms", series, true);
+            samples(json, "values", series, false, text);
+            samples(json, "histograms", series, true, text);
         } else {
             json.writeFieldName(series.histogram(0).isPresent() ? "histogram" : "value");
-            sample(json, series, 0);
+            sample(json, series, 0, text);
         }
         json.writeEndObject();
     }
 
     /** Writes either the histogram samples or the float samples; omits an empty list. */
-    private static void samples(JsonGenerator json, String name, Series series, boolean isHistogram)
+    private static void samples(JsonGenerator json, String name, Series series, boolean isHistogram, char[] text)
             throws IOException {
         boolean isOpen = false;
         for (int i = 0; i < series.size(); i++) {
@@ -152,7 +159,7 @@ final class ApiEnvelope {
                     json.writeArrayFieldStart(name);
                     isOpen = true;
                 }
-                sample(json, series, i);
+                sample(json, series, i, text);
             }
         }
         if (isOpen) {
@@ -160,35 +167,65 @@ final class ApiEnvelope {
         }
     }
 
-    private static void sample(JsonGenerator json, Series series, int index) throws IOException {
-        json.writeStartArray();
-        json.writeNumber(seconds(series.time(index)));
+    /** Writes a sample. A float is built in {@code text}, and passes the generator as one raw value. */
+    private static void sample(JsonGenerator json, Series series, int index, char[] text) throws IOException {
+        text[0] = '[';
+        int at = seconds(series.time(index), text, 1);
         Optional<Histogram> histogram = series.histogram(index);
         if (histogram.isPresent()) {
+            json.writeStartArray();
+            json.writeRawValue(text, 1, at - 1);
             HistogramJson.write(json, histogram.get());
-        } else {
-            json.writeString(number(series.value(index)));
+            json.writeEndArray();
+            return;
         }
-        json.writeEndArray();
+        text[at++] = ',';
+        text[at++] = '"';
+        at = number(series.value(index), text, at);
+        text[at++] = '"';
+        text[at++] = ']';
+        json.writeRawValue(text, 0, at);
     }
 
-    /** Formats a value, with a fast path for common ones. */
-    private static String number(double value) {
-        long whole = (long) value;
-        if (whole == value && whole != 0 && Math.abs(whole) < 1L << 53) {
-            return Long.toString(whole);
+    /** Writes a value as {@link Numbers#text} does, and returns its end. */
+    private static int number(double value, char[] text, int from) {
+        double size = Math.abs(value);
+        if (size >= 0x1p-6 && size < 0x1p53) {
+            text[from] = '-';
+            return fraction(size, text, NumberOutput.outputLong((long) size, text, value < 0 ? from + 1 : from));
         }
-        String shortest = NumberOutput.toString(value, true);
-        boolean isPlain = value != 0 && Double.isFinite(value) && shortest.indexOf('E') < 0;
-        return isPlain ? shortest : Numbers.text(value);
+        String word = size >= 1e-3 && size < 1 ? NumberOutput.toString(value, true) : Numbers.text(value);
+        word.getChars(0, word.length(), text, from);
+        return from + word.length();
     }
 
-    /** Seconds with three places, or with none if the milliseconds are 0. */
-    private static String seconds(long millis) {
-        long rest = Math.abs(millis % MILLIS);
-        String sign = millis < 0 ? "-" : "";
-        String whole = sign + Math.abs(millis / MILLIS);
-        return rest == 0 ? whole : whole + "." + Long.toString(MILLIS + rest).substring(1);
+    /** Writes the fewest places that read back as {@code size}, by the method of Steele and White in fixed point. */
+    private static int fraction(double size, char[] text, int from) {
+        long one = 1L << PLACE_BITS;
+        long rest = (long) ((size - Math.floor(size)) * one);
+        long margin = (long) (Math.ulp(size) / 2 * one);
+        int at = from;
+        text[at] = '.';
+        while (rest >= margin && one - rest >= margin) {
+            rest *= 10;
+            margin *= 10;
+            text[++at] = (char) ('0' + (rest >>> PLACE_BITS));
+            rest &= one - 1;
+        }
+        if (2 * rest + text[at] % 2 > one) {
+            text[at]++;
+        }
+        return at == from ? from : at + 1;
+    }
+
+    /** Writes seconds with three places, or with none if the milliseconds are 0. Returns their end. */
+    private static int seconds(long millis, char[] text, int from) {
+        text[from] = '-';
+        int point = NumberOutput.outputLong(Math.abs(millis / MILLIS), text, millis < 0 ? from + 1 : from);
+        int end =
+                millis % MILLIS == 0 ? point : NumberOutput.outputLong(MILLIS + Math.abs(millis % MILLIS), text, point);
+        text[point] = '.';
+        return end;
     }
 
     static void labels(JsonGenerator json, Labels labels) throws IOException {

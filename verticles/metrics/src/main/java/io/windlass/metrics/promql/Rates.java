@@ -2,7 +2,7 @@ package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Mean;
 
-/** Changes of counters and gauges over time, computed exactly as in Prometheus. */
+/** Changes of counters and gauges over time, computed as in Prometheus. */
 final class Rates {
 
     /** The longest gap to the edge of the range that is extrapolated, in mean sample intervals. */
@@ -11,8 +11,7 @@ final class Rates {
     private Rates() {}
 
     static double rate(Window window) {
-        double seconds = (window.end() - window.start()) / 1000.0;
-        return window.size() < 2 ? Column.ABSENT : extrapolated(window, true) / seconds;
+        return window.size() < 2 ? Column.ABSENT : increase(window) / ((window.end() - window.start()) / 1000.0);
     }
 
     static double increase(Window window) {
@@ -35,7 +34,7 @@ final class Rates {
         }
         double first = window.value(0);
         double change = window.last() - first;
-        if (counter) {
+        if (counter && window.mayDrop()) {
             change += lostByResets(window);
         }
         return change * extension(window, counter, first, change);
@@ -48,24 +47,22 @@ final class Rates {
      */
     static double extension(Window window, boolean counter, double first, double change) {
         int last = window.size() - 1;
-        double sampled = (window.time(last) - window.time(0)) / 1000.0;
+        double sampled = (double) (window.time(last) - window.time(0));
         if (window.isWidened()) {
             long start = Math.max(window.start(), window.time(0));
-            return (Math.min(window.end(), window.time(last)) - start) / 1000.0 / sampled;
+            return (Math.min(window.end(), window.time(last)) - start) / sampled;
         }
-        double gap = sampled / last;
-        double toStart = (window.time(0) - window.start()) / 1000.0;
-        double toEnd = (window.end() - window.time(last)) / 1000.0;
-        if (toStart >= gap * BRIDGED_GAPS) {
-            toStart = gap / 2;
+        double toStart = bridged(window.time(0) - window.start(), sampled, last);
+        if (counter && first >= 0 && sampled * first < toStart * change) {
+            toStart = sampled * (first / change);
         }
-        if (counter && change > 0 && first >= 0) {
-            toStart = Math.min(toStart, sampled * (first / change));
-        }
-        if (toEnd >= gap * BRIDGED_GAPS) {
-            toEnd = gap / 2;
-        }
-        return (sampled + toStart + toEnd) / sampled;
+        return (sampled + toStart + bridged(window.end() - window.time(last), sampled, last)) / sampled;
+    }
+
+    /** The extrapolated milliseconds of a gap at an edge. A close call is rounded in seconds, as in Prometheus. */
+    private static double bridged(long millis, double sampled, int gaps) {
+        boolean isEnd = (double) millis * gaps > sampled && millis / 1000.0 >= sampled / 1000 / gaps * BRIDGED_GAPS;
+        return isEnd ? sampled / gaps / 2 : (double) millis;
     }
 
     private static double lostByResets(Window window) {

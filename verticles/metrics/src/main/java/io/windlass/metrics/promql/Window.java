@@ -7,11 +7,17 @@ import java.util.Arrays;
 final class Window {
 
     private final RangeSamples points;
+    private final long[] times;
+    private final double[] values;
     private final boolean widens;
     private int askedFrom;
     private int askedTo;
     private int from;
     private int to;
+
+    /** No value after {@link #from} and before this index is lower than the one before it. */
+    private int risingTo = 1;
+
     private long startMillis;
     private long endMillis;
     private long nowMillis;
@@ -23,6 +29,8 @@ final class Window {
     /** A window that, for a rate, reaches out to the samples of a rollup around a short range. */
     Window(RangeSamples points, boolean isRate) {
         this.points = points;
+        this.times = points.times();
+        this.values = points.values();
         this.widens = isRate && points.totals().isPresent();
     }
 
@@ -35,7 +43,6 @@ final class Window {
         this.startMillis = start;
         this.endMillis = end;
         this.nowMillis = now;
-        long[] times = points.times();
         while (askedTo < times.length && times[askedTo] <= end) {
             askedTo++;
         }
@@ -52,7 +59,7 @@ final class Window {
 
     private boolean isLinked(int index) {
         return index > 0
-                && index < points.times().length
+                && index < times.length
                 && points.totals().orElseThrow().links()[index] != Totals.Link.NONE;
     }
 
@@ -61,20 +68,29 @@ final class Window {
         return from != askedFrom || to != askedTo;
     }
 
+    /** Whether a value may be lower than the one before it. Reads each sample once while the window slides. */
+    boolean mayDrop() {
+        risingTo = Math.max(risingTo, from + 1);
+        while (risingTo < values.length && !(values[risingTo] < values[risingTo - 1])) {
+            risingTo++;
+        }
+        return risingTo < to || isWidened();
+    }
+
     int size() {
         return to - from;
     }
 
     long time(int index) {
-        return points.times()[from + index];
+        return times[from + index];
     }
 
     double value(int index) {
-        return points.values()[from + index];
+        return values[from + index];
     }
 
     double last() {
-        return points.values()[to - 1];
+        return values[to - 1];
     }
 
     /** The number of raw samples behind the rollups in the window; 0 without rollups. */
@@ -88,13 +104,13 @@ final class Window {
     }
 
     double[] copy() {
-        return Arrays.copyOfRange(points.values(), from, to);
+        return Arrays.copyOfRange(values, from, to);
     }
 
     int histograms() {
         int histograms = 0;
         for (int i = from; i < to; i++) {
-            histograms += NativeHistograms.is(points.values()[i]) ? 1 : 0;
+            histograms += NativeHistograms.is(values[i]) ? 1 : 0;
         }
         return histograms;
     }
@@ -103,8 +119,8 @@ final class Window {
     int turns() {
         int turns = 0;
         for (int i = from + 1; i < to; i++) {
-            boolean before = NativeHistograms.is(points.values()[i - 1]);
-            turns += before != NativeHistograms.is(points.values()[i]) ? 1 : 0;
+            boolean before = NativeHistograms.is(values[i - 1]);
+            turns += before != NativeHistograms.is(values[i]) ? 1 : 0;
         }
         return turns;
     }

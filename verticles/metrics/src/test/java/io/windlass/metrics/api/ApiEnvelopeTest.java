@@ -38,10 +38,12 @@ class ApiEnvelopeTest {
     void theShortWayOfNumbersEndsWhereTheLongOneDoes() throws IOException {
         Random random = new Random(5);
         for (int i = 0; i < 20_000; i++) {
-            double value = switch (i % 4) {
+            double value = switch (i % 6) {
                 case 0 -> Double.longBitsToDouble(random.nextLong());
                 case 1 -> random.nextInt(1_000_000) / Math.pow(10, random.nextInt(12));
                 case 2 -> random.nextGaussian() * Math.pow(10, random.nextInt(30) - 10);
+                case 3 -> Math.scalb(random.nextDouble(), random.nextInt(64) - 8);
+                case 4 -> Math.nextAfter(Math.scalb(1.0, random.nextInt(64) - 8), random.nextGaussian() * 1e20);
                 default -> random.nextInt(9) - 4;
             };
             String answer = written(QueryResult.Type.SCALAR, new long[] {0}, value);

@@ -100,57 +100,43 @@ public final class Chunk {
         }
     }
 
-    /** Appends the samples of a chunk that lie in a time range. */
+    /** Appends the samples of a chunk that lie in a time range. They are decoded in the arrays of the list. */
     static void readWithin(byte[] bytes, Head head, long fromMillis, long toMillis, SampleList into) {
         if (!head.touches(fromMillis, toMillis)) {
             return;
         }
-        int start = into.size();
-        read(bytes, head, into);
+        Bits in = new Bits(bytes, head.body());
+        int from = into.size();
+        int to = from + head.count();
+        into.grow(to);
+        into.times[from] = head.first();
+        Frames.read(in, into.times, from + 1, to, true);
+        int kind = (int) in.get(KIND_BITS);
+        if (kind == TOTALS) {
+            into.giveTotals();
+            readValues(in, (int) in.get(KIND_BITS), into.counts, from, to, into);
+            readValues(in, (int) in.get(KIND_BITS), into.sums, from, to, into);
+        }
+        readValues(in, kind == TOTALS ? (int) in.get(KIND_BITS) : kind, into.values, from, to, into);
+        into.extend(to, kind == TOTALS);
         if (head.first() < fromMillis || head.last() > toMillis) {
-            into.keepWithin(start, fromMillis, toMillis);
+            into.keepWithin(from, fromMillis, toMillis);
         }
     }
 
-    /** Appends the samples of a chunk to a list. */
-    static void read(byte[] bytes, Head head, SampleList into) {
-        Bits in = new Bits(bytes, head.body());
-        int count = head.count();
-        long[] times = new long[count];
-        long[] numbers = new long[count];
-        Frames.read(in, numbers, count - 1);
-        times[0] = head.first();
-        for (int i = 1; i < count; i++) {
-            times[i] = times[i - 1] + numbers[i - 1];
-        }
-        int kind = (int) in.get(KIND_BITS);
-        if (kind != TOTALS) {
-            into.addAll(times, readValues(in, kind, numbers));
+    private static void readValues(Bits in, int kind, double[] values, int from, int to, SampleList list) {
+        if (kind == DIFFERENCES) {
+            readDifferences(in, values, from, to);
             return;
         }
-        double[] counts = readValues(in, (int) in.get(KIND_BITS), numbers);
-        double[] sums = readValues(in, (int) in.get(KIND_BITS), numbers);
-        double[] values = readValues(in, (int) in.get(KIND_BITS), numbers);
-        for (int i = 0; i < count; i++) {
-            into.add(times[i], values[i], counts[i], sums[i]);
-        }
-    }
-
-    private static double[] readValues(Bits in, int kind, long[] numbers) {
-        double[] values = new double[numbers.length];
-        if (kind == DIFFERENCES) {
-            readDifferences(in, numbers);
-            for (int i = 0; i < values.length; i++) {
-                values[i] = Double.longBitsToDouble(numbers[i]);
-            }
-            return values;
-        }
+        long[] numbers = list.scratch(to - from);
+        boolean isInSteps = in.get(1) == 1;
+        numbers[0] = isInSteps ? in.getNumber() : 0;
+        Frames.read(in, numbers, isInSteps ? 1 : 0, to - from, isInSteps);
         double power = POWERS[kind];
-        readWhole(in, numbers);
-        for (int i = 0; i < values.length; i++) {
-            values[i] = numbers[i] / power;
+        for (int i = from; i < to; i++) {
+            values[i] = numbers[i - from] / power;
         }
-        return values;
     }
 
     /** The smallest power of ten that makes all values whole; too large a one if there is none. */
@@ -194,20 +180,6 @@ public final class Chunk {
         }
     }
 
-    private static void readWhole(Bits in, long[] numbers) {
-        if (in.get(1) == 0) {
-            Frames.read(in, numbers, numbers.length);
-            return;
-        }
-        long number = in.getNumber();
-        Frames.read(in, numbers, numbers.length - 1);
-        for (int i = 0; i < numbers.length; i++) {
-            long step = numbers[i];
-            numbers[i] = number;
-            number += step;
-        }
-    }
-
     private static void writeDifferences(double[] values, Bits out) {
         long before = Double.doubleToRawLongBits(values[0]);
         out.put(before, Long.SIZE);
@@ -235,20 +207,19 @@ public final class Chunk {
         }
     }
 
-    private static void readDifferences(Bits in, long[] values) {
-        values[0] = in.get(Long.SIZE);
+    private static void readDifferences(Bits in, double[] values, int from, int to) {
+        long bits = in.get(Long.SIZE);
         int zeros = 0;
         int length = 0;
-        for (int i = 1; i < values.length; i++) {
-            values[i] = values[i - 1];
-            if (in.get(1) == 0) {
-                continue;
+        for (int i = from; i < to; i++) {
+            if (i > from && in.get(1) == 1) {
+                if (in.get(1) == 1) {
+                    zeros = (int) in.get(ZEROS_BITS);
+                    length = (int) in.get(LENGTH_BITS) + 1;
+                }
+                bits ^= in.get(length) << (Long.SIZE - zeros - length);
             }
-            if (in.get(1) == 1) {
-                zeros = (int) in.get(ZEROS_BITS);
-                length = (int) in.get(LENGTH_BITS) + 1;
-            }
-            values[i] ^= in.get(length) << (Long.SIZE - zeros - length);
+            values[i] = Double.longBitsToDouble(bits);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.windlass.metrics.tsdb.chunk;
 
-import java.util.Arrays;
-
 /**
  * Frame-of-reference encoding: each frame stores its minimum and the bit-packed offsets from it.
  */
@@ -34,21 +32,16 @@ final class Frames {
         }
     }
 
-    /** Reads numbers into the beginning of an array. */
-    static void read(Bits in, long[] into, int count) {
-        if (count == 0) {
-            return;
-        }
-        if (in.get(1) == 1) {
-            Arrays.fill(into, 0, count, in.getNumber());
-            return;
-        }
-        for (int from = 0; from < count; from += FRAME) {
-            int to = Math.min(count, from + FRAME);
+    /** Reads numbers into a part of an array; each of {@code areSteps} is added to the element before it. */
+    static void read(Bits in, long[] into, int from, int to, boolean areSteps) {
+        boolean isSame = from < to && in.get(1) == 1;
+        long before = areSteps ? into[from - 1] : 0;
+        for (int at = from; at < to; ) {
             long least = in.getNumber();
-            int width = (int) in.get(WIDTH_BITS);
-            for (int i = from; i < to; i++) {
-                into[i] = least + in.get(width);
+            int width = isSame ? 0 : (int) in.get(WIDTH_BITS);
+            for (int end = isSame ? to : Math.min(to, at + FRAME); at < end; at++) {
+                into[at] = before + least + (width == 0 ? 0 : in.get(width));
+                before = areSteps ? into[at] : 0;
             }
         }
     }

@@ -15,10 +15,11 @@ import java.util.stream.IntStream;
 public final class SampleList {
     private static final double[] NONE = {};
 
-    private long[] times;
-    private double[] values;
-    private double[] counts = NONE;
-    private double[] sums = NONE;
+    long[] times;
+    double[] values;
+    double[] counts = NONE;
+    double[] sums = NONE;
+    private long[] scratch = {};
     private boolean hasTotals;
     private int size;
 
@@ -76,17 +77,26 @@ public final class SampleList {
     }
 
     public void add(long time, double value) {
-        if (size == times.length) {
-            grow(size + 1);
-        }
+        grow(size + 1);
         times[size] = time;
         values[size] = value;
-        if (hasTotals) {
-            boolean isEnd = Series.isStale(value);
-            counts[size] = isEnd ? 0 : 1;
-            sums[size] = isEnd ? 0 : value;
+        extend(size + 1, false);
+    }
+
+    /** Takes in the samples that were written into the arrays up to {@code end}, with or without their totals. */
+    void extend(int end, boolean areRollups) {
+        for (int i = size; hasTotals && !areRollups && i < end; i++) {
+            boolean isEnd = Series.isStale(values[i]);
+            counts[i] = isEnd ? 0 : 1;
+            sums[i] = isEnd ? 0 : values[i];
         }
-        size++;
+        size = end;
+    }
+
+    /** An array of at least {@code length} for the decoder. */
+    long[] scratch(int length) {
+        scratch = scratch.length < length ? new long[length] : scratch;
+        return scratch;
     }
 
     /** Adds a rollup sample. */
@@ -112,7 +122,7 @@ public final class SampleList {
         sums[index] = sum;
     }
 
-    private void giveTotals() {
+    void giveTotals() {
         if (!hasTotals) {
             double[] ones = new double[times.length];
             double[] same = new double[times.length];
@@ -124,21 +134,6 @@ public final class SampleList {
             sums = same;
             hasTotals = true;
         }
-    }
-
-    /** Adds raw samples. */
-    public void addAll(long[] moreTimes, double[] moreValues) {
-        int count = moreTimes.length;
-        if (hasTotals) {
-            for (int i = 0; i < count; i++) {
-                add(moreTimes[i], moreValues[i]);
-            }
-            return;
-        }
-        grow(size + count);
-        System.arraycopy(moreTimes, 0, times, size, count);
-        System.arraycopy(moreValues, 0, values, size, count);
-        size += count;
     }
 
     /** Removes the samples behind {@code start} that lie outside a range of time. */
@@ -212,7 +207,7 @@ public final class SampleList {
         return true;
     }
 
-    private void grow(int least) {
+    void grow(int least) {
         if (least > times.length) {
             int capacity = Math.max(least, times.length + (times.length >> 1) + 4);
             times = Arrays.copyOf(times, capacity);

@@ -53,7 +53,7 @@ class ChunkTest {
         Chunk.write(samples, 0, 2, bits);
         SampleList back = new SampleList(0);
         back.add(START - 1, 3);
-        Chunk.read(bits.toBytes(), Chunk.Head.read(bits.toBytes(), 0), back);
+        Chunk.readWithin(bits.toBytes(), Chunk.Head.read(bits.toBytes(), 0), Long.MIN_VALUE, Long.MAX_VALUE, back);
 
         assertEquals(
                 List.of(1.0, 1.0, 240.0),
@@ -77,7 +77,7 @@ class ChunkTest {
         byte[] bytes = bits.toBytes();
         SampleList back = new SampleList(0);
         Chunk.Head head = Chunk.Head.read(bytes, 0);
-        Chunk.read(bytes, head, back);
+        Chunk.readWithin(bytes, head, Long.MIN_VALUE, Long.MAX_VALUE, back);
 
         assertEquals(count, back.size());
         assertEquals(bytes.length - Bits.SLACK, head.end());
