@@ -54,7 +54,8 @@ final class PeerSamples {
 
     private boolean hasAll;
     private long confirmedStart;
-    private boolean sendsFirstValues = true;
+    private boolean isConfirming;
+    private boolean awaitsConfirmation;
 
     /**
      * Creates the state before any message.
@@ -93,12 +94,6 @@ final class PeerSamples {
     /** Records that the peer may have samples from {@code fromMillis} on that are missing here. */
     void missing(long fromMillis) {
         missing = Optional.of(Math.min(fromMillis, missing.orElse(fromMillis)));
-    }
-
-    /** Records that this node has deleted samples from {@code fromMillis} on, to fetch those of the peer. */
-    void retracted(long fromMillis) {
-        missing(Math.max(0, fromMillis - LATE_MILLIS));
-        isBehind = true;
     }
 
     /**
@@ -141,7 +136,7 @@ final class PeerSamples {
     }
 
     /** Records the state that the peer reports; see {@link #completeStart}. */
-    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew, boolean ofFirstValues) {
+    void reported(boolean ofHasAll, long ofStart, boolean ofIsNew) {
         if (ofIsNew && awayFrom.isPresent()) {
             // What this node has not fetched from the old disk, another one may have.
             lost = Optional.of(Math.min(awayFrom.get(), lost.orElse(Long.MAX_VALUE)));
@@ -150,12 +145,17 @@ final class PeerSamples {
         isNew = ofIsNew;
         hasAll = ofHasAll;
         confirmedStart = ofStart;
-        sendsFirstValues = ofFirstValues;
     }
 
-    /** Whether the peer sends only the first value of each timestamp. A node of 0.4.0 also sends repeats. */
-    boolean sendsFirstValues() {
-        return sendsFirstValues;
+    /** Records which of the two nodes is about to confirm samples. Catching up includes that. */
+    void confirming(boolean ofPeer, boolean ofThisNode) {
+        isConfirming = ofPeer;
+        awaitsConfirmation = ofPeer || ofThisNode;
+        isBehind &= awaitsConfirmation || !isComplete();
+    }
+
+    boolean isConfirming() {
+        return isConfirming;
     }
 
     /** Whether the peer says that it has begun on an empty disk, and has not fetched all. */
@@ -192,6 +192,6 @@ final class PeerSamples {
 
     private void advance(Place following) {
         asked = following.equals(Place.END) ? Optional.empty() : Optional.of(following);
-        isBehind &= !isComplete();
+        isBehind &= awaitsConfirmation || !isComplete();
     }
 }
