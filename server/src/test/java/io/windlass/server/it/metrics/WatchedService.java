@@ -148,7 +148,7 @@ final class WatchedService {
                 .collect(Collectors.joining(", ", "- {job_name: " + job + ", static_configs: [", "]}\n"));
     }
 
-    /** The job whose two equal counters every group compares. Its scrapes often land while a rule runs, and the rule looks ahead to see them. */
+    /** The job whose two equal counters every group compares, looking ahead at the scrapes that land meanwhile. */
     String tickerConfig(String address, String monitor) {
         return """
                 - job_name: ticker

@@ -25,8 +25,8 @@ record Context(
     static final long SUBQUERY_STEP_MILLIS = 60_000;
 
     /** The same query over a store that has only {@code series}. */
-    Context over(Series series) {
+    Context over(Series series, SampleBudget charged) {
         SampleSource one = (matchers, from, to, same, reader) -> reader.accept(series);
-        return new Context(one, budget, grid, columns, remarks, histograms, lookbackMillis);
+        return new Context(one, charged, grid, columns, remarks, histograms, lookbackMillis);
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 /** Evaluates expressions at all times of a grid at once. */
 final class Evaluator {
     private static final long SUBQUERY_STEPS_MAX = 20_000_000;
+    private static final int SERIES_WORK = 100;
     private static final double[] NO_VALUES = {};
 
     private final Context context;
@@ -75,10 +76,23 @@ final class Evaluator {
             return;
         }
         SampleBudget budget = context.budget();
+        // The reader of a subquery shares the remarks with its input, so it stays on one thread.
+        boolean isPiped = !keepsHistograms && grid.count() > 1 && budget.takeSpare(Pipeline.BYTES);
+        Pipeline pipeline = new Pipeline(reader);
+        SampleBudget prepaid = isPiped ? new SampleBudget(Long.MAX_VALUE) : budget;
         selection.read(range.get(), grid, series -> {
+            long work = isPiped ? SERIES_WORK + grid.count() + series.size() * windows(range.get()) : Long.MAX_VALUE;
+            if (work < Pipeline.BATCH_WORK
+                    && !series.hasHistograms()
+                    && series.totals().isEmpty()) {
+                pipeline.add(() -> new Evaluator(context.over(series, prepaid), grid).compute(vector), work);
+                return;
+            }
+            pipeline.drain();
+
             int histograms = context.histograms().count();
             long before = budget.columnBytes();
-            Value value = new Evaluator(context.over(series), grid).evaluate(vector);
+            Value value = new Evaluator(context.over(series, budget), grid).evaluate(vector);
             long own = budget.columnBytes() - before;
             ((Value.Vector) value).columns().forEach(reader);
             budget.holdColumns(budget.columnBytes() - own);
@@ -86,6 +100,13 @@ final class Evaluator {
                 context.histograms().keepOnly(histograms, NO_VALUES);
             }
         });
+        pipeline.drain();
+        budget.releaseBytes(isPiped ? Pipeline.BYTES : 0);
+    }
+
+    /** The number of steps whose range may hold the same sample. */
+    private long windows(Expression.Range range) {
+        return Math.min(grid.count(), range.millis() / grid.step() + 1);
     }
 
     private Value compute(Expression expression) {

@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -61,6 +62,15 @@ class QueryRoomTest {
             })
     void anAggregationHoldsOneSeriesAtATime(String query, double first) {
         assertEquals(first, range(query).value(0), 1e-9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sum(rate(x_total[5m]))", "stddev(x_total / 7)", "avg(sum_over_time(x_total[5h]))"})
+    void spareMemoryChangesNoResult(String query) {
+        SampleBudget ample = new SampleBudget(Long.MAX_VALUE);
+        QueryResult piped = engine.range(query, 150 * MINUTE, (STEPS - 1) * MINUTE, MINUTE / 10, ample);
+
+        assertArrayEquals(range(query).values(), piped.series().get(0).values());
     }
 
     @Test

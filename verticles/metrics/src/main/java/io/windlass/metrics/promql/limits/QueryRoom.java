@@ -1,6 +1,9 @@
 package io.windlass.metrics.promql.limits;
 
 import io.windlass.kernel.ports.MemoryPool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
@@ -50,6 +53,17 @@ public final class QueryRoom {
             unused = all.free();
         } while (used != all.used());
         return Math.min(pool.limit(), Math.max(all.reserve(), used + unused));
+    }
+
+    /** Whether Linux has fewer runnable threads at this moment than the node has processors; false elsewhere. */
+    public static boolean hasIdleProcessor() {
+        try {
+            String runnable = Files.readString(Path.of("/proc/loadavg")).split(" ", -1)[3];
+            return Integer.parseInt(runnable, 0, runnable.indexOf('/'), 10)
+                    < Runtime.getRuntime().availableProcessors();
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** Waits for a processor, and returns the start of the turn. */

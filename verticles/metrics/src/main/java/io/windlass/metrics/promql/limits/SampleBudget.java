@@ -135,6 +135,15 @@ public final class SampleBudget implements AutoCloseable {
         reserve();
     }
 
+    /** Counts bytes that the query can do without, if the pool has many times as much. */
+    public boolean takeSpare(long bytes) {
+        boolean isTaken = pool.free() > 8 * bytes;
+        if (isTaken) {
+            takeBytes(bytes);
+        }
+        return isTaken;
+    }
+
     public void releaseBytes(long bytes) {
         otherBytes -= bytes;
     }
