@@ -178,6 +178,9 @@ class PagingOracleIT {
     }
 
     private void configurePair(String rules) throws IOException {
+        for (WatchedService service : services) {
+            pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
+        }
         pair.write("prometheus.yml", scrapes(PAIR));
         pair.write("rules.yml", rules);
         pair.write("alertmanager.yml", routes(PAIR));
@@ -194,7 +197,13 @@ class PagingOracleIT {
     private String scrapes(String monitor) {
         return PROMETHEUS.formatted(INTERVAL_SECONDS, pair.alertmanager.base().getAuthority())
                 + services.get(0).tickerConfig(log.address(), monitor)
-                + all(service -> service.scrapeConfig(log.address(), monitor), "");
+                + all(service -> "- {job_name: %s, %s}\n".formatted(service.job, discovery(service, monitor)), "");
+    }
+
+    private String discovery(WatchedService service, String monitor) {
+        return monitor.equals(PAIR)
+                ? "file_sd_configs: [{files: [" + service.job + ".yml]}]"
+                : "static_configs: " + service.targets(log.address(), monitor);
     }
 
     private String routes(String monitor) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +27,9 @@ final class PrometheusPair {
     }
 
     void write(String file, String text) throws IOException {
-        Files.writeString(directory.resolve(file), text);
+        // Prometheus watches files of targets, and must not read half of one.
+        Path whole = Files.writeString(directory.resolve("next"), text);
+        Files.move(whole, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
     }
 
     void start() throws IOException {

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  *   <li>They forget their alerts at a restart, so no alert ends while they are away.
  *   <li>A reload of Alertmanager revives ended alerts that a receiver has not heard of. So no alert ends under a
  *       silence, and no route returns to an earlier receiver.
+ *   <li>A reload may end the series of a changed job early, so Prometheus reads its targets from files.
  * </ul>
  */
 final class WatchedService {
@@ -140,12 +141,12 @@ final class WatchedService {
         return page + "closed_total " + scrapes + "\n";
     }
 
-    /** An item of {@code scrape_configs}. */
-    synchronized String scrapeConfig(String address, String monitor) {
+    /** The list of target groups. */
+    synchronized String targets(String address, String monitor) {
         String target = "{targets: ['%s'], labels: {host: h%d, rack: r%d, __metrics_path__: /metrics/%s/%s/%2$d}}";
         return IntStream.range(0, HOSTS)
                 .mapToObj(host -> target.formatted(address, host, rack, monitor, job))
-                .collect(Collectors.joining(", ", "- {job_name: " + job + ", static_configs: [", "]}\n"));
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     /** The job whose two equal counters every group compares, looking ahead at the scrapes that land meanwhile. */
