@@ -26,6 +26,9 @@ final class EvaluationGap {
     /** The series that the acting node writes. Its value is the time up to which samples have no recent gap. */
     static final String WATERMARK = "ALERTS_WATERMARK";
 
+    /** The label of the watermark of a node that has recently acted alone, and so may have missed targets. */
+    private static final String ALONE = "alone";
+
     /** A gap hardly changes a range of this many times its length. */
     private static final int LENGTHS_MAX = 20;
 
@@ -43,12 +46,17 @@ final class EvaluationGap {
     private final long since;
     private volatile long from;
 
+    /** Series that ended up to this time were seen to end. It is later than {@link #from} after two gaps in a row. */
+    private volatile long watchedTo;
+
     /** Goes on while this node acts alone, because it may miss targets, and the samples that go to other nodes. */
     private volatile long to;
 
     EvaluationGap(long now) {
         this.since = now;
         this.from = now;
+        this.watchedTo = now;
+
         this.to = now;
     }
 
@@ -66,6 +74,7 @@ final class EvaluationGap {
                             ? Math.min(time, (long) last.get().value(0))
                             : time;
                     from = Math.min(from, start);
+                    watchedTo = last.get().labels().get(ALONE).isEmpty() ? time : from;
                     return time;
                 }
             }
@@ -103,8 +112,9 @@ final class EvaluationGap {
     }
 
     /** A node that takes over soon after a gap learns of that one too. */
-    long watermark(long now) {
-        return from < to && isRecent(now) ? from : now;
+    Series watermark(long now) {
+        Labels labels = Labels.of(Labels.METRIC, WATERMARK, ALONE, to > since && isRecent(now) ? "true" : "");
+        return Series.of(labels, now, (double) (from < to && isRecent(now) ? from : now));
     }
 
     boolean isRecent(long now) {
@@ -132,7 +142,7 @@ final class EvaluationGap {
             if (last >= 0
                     && series.time(last) <= to
                     && (Series.isStale(series.value(last))
-                            ? series.time(last) > from
+                            ? series.time(last) > watchedTo
                             : series.time(last) <= at - RECENT_MILLIS)) {
                 hasLost.set(true);
             }

@@ -154,7 +154,7 @@ final class TenantRules {
         }
         Labels labels = Labels.of(Labels.METRIC, EvaluationGap.WATERMARK);
         List<Series> shown = budget.run(() -> EvaluationGap.lastSamples(store, labels, from, now, budget));
-        shown.forEach(last -> shownAt = last.time(0));
+        shown.forEach(last -> shownAt = Math.max(shownAt, last.time(0)));
         return shown.isEmpty();
     }
 
@@ -170,7 +170,8 @@ final class TenantRules {
 
     /** Writes the watermark, and ends the abandoned series once each rule has had its turn to take them over. */
     void mark(long now) {
-        Labels labels = Labels.of(Labels.METRIC, EvaluationGap.WATERMARK);
+        Series watermark = gap.watermark(now);
+
         boolean isSettled =
                 runs.values().stream().allMatch(run -> run.health.keySet().containsAll(run.group.rules()));
         boolean isDue = isMeasured && !runs.isEmpty() && now - markedAt >= WATERMARK_MILLIS;
@@ -181,7 +182,7 @@ final class TenantRules {
         try {
             write(
                     now,
-                    isDue ? Map.of(labels, Series.of(labels, now, (double) gap.watermark(now))) : Map.of(),
+                    isDue ? Map.of(watermark.labels(), watermark) : Map.of(),
                     isSettled ? Set.copyOf(abandoned) : Set.of());
         } catch (QueryException refused) {
             // The next gap then seems longer, and the series end five minutes later.

@@ -80,6 +80,27 @@ class EvaluationTest {
         assertEquals(2, firing().size());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSeriesThatEndedBetweenTwoGapsHoldsAlertsOnlyIfTheNodeWasAlone(boolean isAlone) {
+        rules("{alert: Down, expr: up == 0}");
+        watched.set(0, "__name__", "up", "host", "healed");
+        watched.set(1, "__name__", "up", "host", "removed");
+        watched.pass(10);
+        watched.outage(30);
+        watched.isAlone = isAlone;
+        watched.pass(10);
+        watched.unset("__name__", "up", "host", "removed");
+        watched.pass(20);
+        watched.isAlone = false;
+        watched.outage(30);
+
+        watched.set(1, "__name__", "up", "host", "healed");
+        watched.pass(2);
+
+        assertEquals(isAlone ? List.of("Down FIRING") : List.of(), firing());
+    }
+
     @Test
     void aSeriesThatNeverReturnsDelaysTheEndOfItsAlertByFiveMinutes() {
         rules("{alert: Down, expr: up == 0}");
