@@ -111,6 +111,8 @@ class PagingOracleIT {
         node.awaitReady();
         // The rules come later: they would count the hosts while those are scraped for the first time.
         configurePair("groups: []");
+        writeTargets();
+
         pair.start();
         configureWindlass("groups: []");
         awaitElapsed(2 * INTERVAL_SECONDS);
@@ -139,7 +141,9 @@ class PagingOracleIT {
         Await.until(() -> pair.prometheus.get("/api/v1/alertmanagers").body().contains("/api/v2/alerts"));
         log.beginChapter(false);
         pair.alertmanager.post("/-/reload", "").expect(200);
+        writeTargets();
         configureWindlass(rules);
+
         for (WatchedService service : services) {
             MONITORS.forEach(monitor -> silence(service, monitor));
         }
@@ -156,10 +160,10 @@ class PagingOracleIT {
         }
     }
 
-    /** Kills the node and the leader of the three, and stops the pair. Outages begin while they are away. */
+    /** Kills the pair, the node and the leader of the three. Outages begin while they are away. */
     private void restart() throws IOException {
         int leader = cluster.leader(1, METRICS_PARTITION);
-        pair.stop();
+        pair.kill();
         node.kill();
         cluster.run("kill", "" + leader);
         log.beginChapter(true);
@@ -178,12 +182,17 @@ class PagingOracleIT {
     }
 
     private void configurePair(String rules) throws IOException {
-        for (WatchedService service : services) {
-            pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
-        }
+
         pair.write("prometheus.yml", scrapes(PAIR));
         pair.write("rules.yml", rules);
         pair.write("alertmanager.yml", routes(PAIR));
+    }
+
+    /** Called apart from a reload, in which Prometheus may miss a change of these files. */
+    private void writeTargets() throws IOException {
+        for (WatchedService service : services) {
+            pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
+        }
     }
 
     private void configureWindlass(String rules) {

@@ -66,6 +66,12 @@ final class PrometheusPair {
         }
     }
 
+    /** Kills Prometheus, whose clean stop may report an open scrape as failed. Alertmanager saves its state. */
+    void kill() {
+        processes.get(1).destroyForcibly();
+        stop();
+    }
+
     void stop() {
         processes.forEach(Process::destroy);
         processes.forEach(process -> process.onExit().join());
