@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +27,9 @@ final class PrometheusPair {
     }
 
     void write(String file, String text) throws IOException {
-        Files.writeString(directory.resolve(file), text);
+        // Prometheus watches files of targets, and must not read half of one.
+        Path whole = Files.writeString(directory.resolve("next"), text);
+        Files.move(whole, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
     }
 
     void start() throws IOException {
@@ -41,6 +44,7 @@ final class PrometheusPair {
                 "prometheus",
                 "--config.file=prometheus.yml",
                 "--storage.tsdb.path=samples",
+                "--web.enable-lifecycle",
                 "--rules.alert.resend-delay=4s");
     }
 
@@ -60,6 +64,12 @@ final class PrometheusPair {
                     .onExit()
                     .join();
         }
+    }
+
+    /** Kills Prometheus, whose clean stop may report an open scrape as failed. Alertmanager saves its state. */
+    void kill() {
+        processes.get(1).destroyForcibly();
+        stop();
     }
 
     void stop() {
