@@ -11,14 +11,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodePortsTest {
     @TempDir
     private Path data;
 
-    @Test
-    void theBinaryPortCanBeSwitchedOff() throws IOException {
-        try (LocalNode node = new LocalNode(data, List.of("systems=wallet", "binary.port=off"))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "false"})
+    void theBinaryPortCanBeSwitchedOff(String word) throws IOException {
+        try (LocalNode node = new LocalNode(data, List.of("systems=wallet", "binary.port=" + word))) {
             assertEquals("0", node.client().get("/v1/info").at("/binary_port"));
         }
     }

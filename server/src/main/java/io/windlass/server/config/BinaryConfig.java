@@ -20,7 +20,8 @@ public record BinaryConfig(BinarySettings settings, boolean isOn) {
 
     static BinaryConfig of(Settings settings, HttpSettings http) {
         HttpTimes times = http.times();
-        boolean isOn = !settings.text(Setting.BINARY_PORT).equals("off");
+        // YAML reads a bare off as false.
+        boolean isOn = !settings.text(Setting.BINARY_PORT).matches("off|false");
         return new BinaryConfig(
                 new BinarySettings(
                         new Address(http.address().host(), isOn ? settings.number(Setting.BINARY_PORT, 0, 65_535) : 0),
