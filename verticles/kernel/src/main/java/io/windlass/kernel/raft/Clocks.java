@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * skewed clock leaves leadership to another if possible.
  *
  * <p>Each member broadcasts its time every second (TIME nanoseconds since 1970 u64, and from
- * format 4 on the strain u8 of its {@link DiskHealth}). Network
+ * format 4 on the strain u8 of its {@link DiskHealth}, then u8 whether its clock is outvoted). Network
  * latency is ignored, being far below the threshold.
  *
  * <p>Used on the Raft loop.
@@ -27,6 +27,9 @@ final class Clocks {
 
     /** The age at which a sample is discarded, since the node's clock may have changed. */
     private static final long KEPT_NANOS = 3_000_000_000L;
+
+    /** A larger offset is not explained by a slow network. */
+    private static final long FAR_NANOS = 5_000_000_000L;
 
     private static final long PATIENCE_NANOS = 3_000_000_000L;
 
@@ -47,8 +50,15 @@ final class Clocks {
     private long lastSearch;
     private int strain;
 
+    /** The last verdict of a majority on this clock, which holds while only one other node is heard. */
+    private boolean isOutvoted;
+
     /** A sample of another node's clock offset, and when it was taken. */
-    private record Heard(long aheadNanos, int strain, long atNanos) {}
+    private record Heard(long aheadNanos, int strain, boolean isOutvoted, long atNanos) {
+        boolean isFar() {
+            return Math.abs(aheadNanos) > FAR_NANOS;
+        }
+    }
 
     /**
      * @param self the id of this member
@@ -96,15 +106,22 @@ final class Clocks {
     }
 
     private void broadcast() {
-        for (String node : others.get()) {
-            Envelope envelope = new Envelope(Kind.TIME, self, "");
-            link.send(
-                    node,
-                    List.of(envelope.open(9).u64(clock.epochNanos()).u8(strain).toBytes()));
-        }
+        others.get().forEach(this::tell);
         long now = clock.monotonicNanos();
         heard.values().removeIf(last -> now - last.atNanos() > KEPT_NANOS);
         onPeriod.run();
+    }
+
+    /** Sends the time to one node. */
+    void tell(String node) {
+        Envelope envelope = new Envelope(Kind.TIME, self, "");
+        link.send(
+                node,
+                List.of(envelope.open(10)
+                        .u64(clock.epochNanos())
+                        .u8(strain)
+                        .u8(isOutvoted ? 1 : 0)
+                        .toBytes()));
     }
 
     /** Records another node's time. */
@@ -112,7 +129,14 @@ final class Clocks {
         long ahead = source.u64() - clock.epochNanos();
         heard.put(
                 Member.node(envelope.sender()),
-                new Heard(ahead, source.remaining() > 0 ? source.u8() : 0, clock.monotonicNanos()));
+                new Heard(
+                        ahead,
+                        source.remaining() > 0 ? source.u8() : 0,
+                        source.remaining() > 0 && source.u8() > 0,
+                        clock.monotonicNanos()));
+        if (heard.size() > 1) {
+            isOutvoted = isFarOff();
+        }
     }
 
     /**
@@ -131,8 +155,22 @@ final class Clocks {
         return now - firstSearch < PATIENCE_NANOS;
     }
 
-    /** Whether the clock of a node is far from those of most others, as far as is known here. */
+    /** Whether this member's clock is so wrong that it must not date an event. */
+    boolean isFarOff() {
+        return heard.values().stream().anyMatch(Heard::isFar) && isWrong(Member.node(self));
+    }
+
+    /**
+     * Whether the clock of a node differs from those of most others, as far as is known here. Of two clocks that are
+     * far apart, the outvoted one is wrong, or else the one that is ahead, since a log's time never goes back.
+     */
     boolean isWrong(String node) {
+        if (heard.size() == 1 && heard.values().stream().allMatch(Heard::isFar)) {
+            Heard other = heard.values().iterator().next();
+            boolean isSelfWrong = isOutvoted == other.isOutvoted() ? other.aheadNanos() < 0 : isOutvoted;
+            return isSelfWrong ? node.equals(Member.node(self)) : heard.containsKey(node);
+        }
+
         Map<String, Long> all = new HashMap<>();
         heard.forEach((name, last) -> all.put(name, last.aheadNanos()));
         all.put(Member.node(self), 0L);

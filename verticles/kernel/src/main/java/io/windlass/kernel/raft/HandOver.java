@@ -70,6 +70,15 @@ final class HandOver {
                 problem -> {});
     }
 
+    /** Starts a transfer in place of deciding if this member's clock is far off; returns whether it did. */
+    boolean declines(RaftNode node) {
+        boolean isFarOff = clocks.isFarOff();
+        if (isFarOff) {
+            look(node, other -> true, STEPS_MAX);
+        }
+        return isFarOff;
+    }
+
     /** Whether to deliver {@code message}. Pre-votes are dropped during a transfer. */
     boolean admits(RaftMessage message) {
         boolean isForced = message instanceof VoteRequest vote && !vote.isSticky();

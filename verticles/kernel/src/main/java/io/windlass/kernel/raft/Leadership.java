@@ -7,6 +7,7 @@ import io.windlass.kernel.ports.Consensus.Listener;
 import io.windlass.kernel.raft.messages.FrameOperation;
 import io.windlass.kernel.raft.replica.Member;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tells the partition who leads its group: a leader decides from the moment when the first entry of
@@ -19,6 +20,7 @@ final class Leadership {
     private Optional<FrameOperation> ownFirst = Optional.empty();
     private Optional<String> leader = Optional.empty();
     private Optional<String> told = Optional.empty();
+    private BooleanSupplier declines = () -> false;
     private boolean leads;
     private boolean decides;
     private int term;
@@ -27,6 +29,11 @@ final class Leadership {
 
     Leadership(Notices notices) {
         this.notices = notices;
+    }
+
+    /** Sets the test that may keep a leader from deciding. It is asked when a first entry of its own commits. */
+    void declineIf(BooleanSupplier test) {
+        declines = test;
     }
 
     /** Updates the role, term and leader from MicroRaft's report. */
@@ -61,7 +68,7 @@ final class Leadership {
     /** An entry of a term has committed, and with it the first one of that term. */
     void committed(int entryTerm, FrameOperation entry) {
         committedTerm = Math.max(committedTerm, entryTerm);
-        if (leads && ownFirst.isPresent() && ownFirst.get() == entry) {
+        if (leads && ownFirst.isPresent() && ownFirst.get() == entry && !declines.getAsBoolean()) {
             decides = true;
             notices.add(listener -> listener.leading(entryTerm));
         }

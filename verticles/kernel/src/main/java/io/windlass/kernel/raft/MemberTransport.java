@@ -5,6 +5,7 @@ import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.transport.Transport;
@@ -56,6 +57,10 @@ final class MemberTransport implements Transport {
             return;
         }
         String receiver = target.getId().toString();
+        if (message instanceof PreVoteResponse) {
+            // A candidate that has just started must know this clock before it wins.
+            clocks.tell(Member.node(receiver));
+        }
         emptyAppends.pass(receiver, message, () -> write(receiver, message));
     }
 

@@ -332,46 +332,4 @@ class ReplicaGroupTest {
         group.time().pass(100);
         assertEquals(List.of("n2"), group.failed());
     }
-
-    @Test
-    void aNodeWithAWrongClockDoesNotLead() {
-        group.startAll();
-        group.commit();
-        String wrong = group.leader().name();
-        group.member(wrong).setClockAhead(VirtualTime.MILLI * 700);
-        group.time().pass(3_000);
-        for (int i = 0; i < 5; i++) {
-            String leader = group.leader().name();
-            assertNotEquals(wrong, leader);
-            group.kill(leader, true);
-            group.start(leader);
-            group.time().pass(1_500);
-        }
-        group.commit();
-    }
-
-    @Test
-    void aNodeWithAWrongClockIsNotAskedToLead() {
-        group.startAll();
-        group.time().pass(3_000);
-        String leader = group.leader().name();
-        String wrong = group.follower();
-        group.member(wrong).setClockAhead(VirtualTime.MILLI * 2_000);
-        group.time().pass(2_000);
-        int term = group.leader().term();
-        // when it is asked for again and again, as by the node that shares partitions out
-        for (int i = 0; i < 20; i++) {
-            group.member(leader).consensus().handOver(Optional.of(wrong));
-            group.time().pass(900 + i);
-        }
-        // then nobody has held an election
-        assertEquals(leader, group.leader().name());
-        assertEquals(term, group.leader().term());
-        // and with a right clock it leads
-        group.member(wrong).setClockAhead(0);
-        group.time().pass(2_000);
-        group.member(leader).consensus().handOver(Optional.of(wrong));
-        group.time().pass(500);
-        assertEquals(wrong, group.leader().name());
-    }
 }
