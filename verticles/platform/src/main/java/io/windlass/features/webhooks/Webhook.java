@@ -155,12 +155,14 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                 + "\",\"data\":"
                 + news.data()
                 + "}";
+        // One secret of an overlap suffices. If none opens, the error names the key of the current one.
+        List<String> secrets = standing.secrets(secret, nowNanos).stream()
+                .flatMap(stored -> sealing.tryOpen(id.tenant(), SECRET, stored).stream())
+                .toList();
         return StandardWebhooks.post(
                 id.tenant(),
                 sealing.openPassword(id.tenant(), URL, wish.url()),
-                standing.secrets(secret, nowNanos).stream()
-                        .map(stored -> sealing.open(id.tenant(), SECRET, stored))
-                        .toList(),
+                secrets.isEmpty() ? List.of(sealing.open(id.tenant(), SECRET, secret)) : secrets,
                 delivery.messageId(),
                 nowNanos / 1_000_000_000,
                 body);
