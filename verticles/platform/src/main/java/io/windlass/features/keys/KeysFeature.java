@@ -137,11 +137,13 @@ public final class KeysFeature
      */
     public Optional<Plan<Keys>> renewingTokenSecret(
             KeyRing ring, Sealing sealing, String keyId, int incarnation, long nowMillis) {
-        UnaryOperator<String> resealed = stored -> sealing.seal(
-                keyId,
-                0,
-                KeyRing.FIELD,
-                sealing.tryOpen(0, KeyRing.FIELD, stored).orElse(""));
+        UnaryOperator<String> resealed = stored -> (stored.startsWith(KeyRing.RETIRED) ? KeyRing.RETIRED : "")
+                + sealing.seal(
+                        keyId,
+                        0,
+                        KeyRing.FIELD,
+                        sealing.tryOpen(0, KeyRing.FIELD, stored.replace(KeyRing.RETIRED, ""))
+                                .orElse(""));
         String secret = resealed.apply(ring.secret());
         boolean isUsable = !secret.isEmpty() && ring.incarnation() == incarnation;
         boolean hasKey = secret.equals(ring.secret());
@@ -160,12 +162,14 @@ public final class KeysFeature
         }
         String fresh = sealing.seal(keyId, 0, KeyRing.FIELD, keys.get().hash());
         String previous = resealed.apply(ring.signing(nowMillis));
+        String mark = isUsable || previous.isEmpty() ? "" : KeyRing.RETIRED;
+
         return Optional.of(KeysPlans.change(new KeysCommand.ReplaceTokenSecret(
                 ring.secret(),
                 fresh,
                 isUsable ? nowMillis + NOTICE_MILLIS : nowMillis - NOTICE_MILLIS,
                 // An empty one would stand for the first secret.
-                previous.isEmpty() && !ring.secret().isEmpty() ? fresh : previous,
+                previous.isEmpty() && !ring.secret().isEmpty() ? fresh : mark + previous,
                 incarnation)));
     }
 

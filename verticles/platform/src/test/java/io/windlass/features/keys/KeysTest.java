@@ -164,6 +164,16 @@ class KeysTest {
     }
 
     @Test
+    void aCopyThatBeganWithItsClockAheadNeverSignsWithTheSecretOfItsSource() {
+        KeyRing source = renewed(0, 0);
+        KeyRing copy = renewed(7, 7_200_000);
+
+        assertEquals(copy.secret(), copy.signing(1));
+        assertEquals(copy.secret(), renewed(7, 1).signing(7_100_000));
+        assertTrue(ring().accepted(1).anyMatch(source.secret()::equals));
+    }
+
+    @Test
     void aClockThatWasAheadNeitherEndsTokensNorStopsTheRotation() {
         KeyRing first = renewed(0, 0);
         renewed(0, 30 * DAY_MILLIS);
