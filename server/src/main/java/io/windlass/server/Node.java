@@ -91,7 +91,7 @@ final class Node {
         this.config = config;
         this.disk = disk;
         this.counts = new GroupCounts(disk);
-        this.time = new Timekeeper(config.clock(), disk.root(), registry);
+        this.time = new Timekeeper(config.clock(), disk, registry);
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(config.loops().all()));
@@ -124,7 +124,7 @@ final class Node {
         live.register(registry);
         OutboundWiring out =
                 new OutboundWiring(vertx, service, features, config.access().egress());
-        this.secrets = new TokenSecrets(out, sealing, peers, data::incarnation);
+        this.secrets = new TokenSecrets(out, sealing, peers, data::incarnation, registry);
         this.access = new NodeAccess(config, out, disk, data::clusterId, secrets, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), registry);

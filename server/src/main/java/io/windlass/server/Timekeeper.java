@@ -5,9 +5,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.disk.ClockNote;
+import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.overload.TaskLimit;
 import io.windlass.kernel.ports.NodeClock;
-import java.nio.file.Path;
+import io.windlass.server.backup.NodeStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +29,10 @@ final class Timekeeper {
     private long toldGapSeconds;
 
     /** Call before anything is deleted by age. */
-    Timekeeper(NodeClock clock, Path root, MeterRegistry registry) {
+    Timekeeper(NodeClock clock, FileDisk disk, MeterRegistry registry) {
         this.clock = clock;
-        this.note = new ClockNote(root);
-        note.read().ifPresent(clock::resume);
+        this.note = new ClockNote(disk.root());
+        note.read().or(() -> NodeStorage.restoredNanos(disk)).ifPresent(clock::resume);
         Gauge.builder("windlass.clock.step.seconds", () -> clock.stepNanos() / 1e9)
                 .description("A step of the system's clock that the node has not taken")
                 .register(registry);

@@ -46,7 +46,15 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
                 each(
                         "sealing",
                         node -> node.has("seals"),
-                        "backups hold secrets in the clear: give every node the same secrets.keys.file"));
+                        "backups hold secrets in the clear: give every node the same secrets.keys.file"),
+                each(
+                        "secrets",
+                        node -> node.values("windlass_secrets_locked").noneMatch(count -> count > 0),
+                        "stored secrets do not open: add their key to secrets.keys.file, or set them again"),
+                each(
+                        "step",
+                        node -> node.values("windlass_clock_step_seconds").allMatch(step -> step == 0),
+                        "the node doubts a step of the system's clock: correct that, or send POST /v1/cluster/clock"));
     }
 
     private List<CheckLine> presence() {
@@ -119,7 +127,7 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
                 each(
                         "time",
                         node -> node.values("windlass_log_ahead_seconds").allMatch(ahead -> ahead <= AHEAD_SECONDS_MAX),
-                        "the log has events from the future: run NTP, then wait for that time or restore a backup"),
+                        "the log has events from the future: run NTP, then wait, or restore a backup made before them"),
                 each(
                         "disk",
                         node -> node.max("disk_free_bytes") >= FREE_DISK_MIN * node.max("disk_total_bytes"),

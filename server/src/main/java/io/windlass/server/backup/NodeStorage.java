@@ -19,6 +19,7 @@ import io.windlass.server.partitions.Restore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -147,5 +148,19 @@ public final class NodeStorage {
     /** Writes the damaged record of a stored file again. */
     public void repair(Path record) throws IOException {
         mover.repair(record.toString());
+    }
+
+    /** The moment of the backup in a data directory on which no node has started yet, since 1970. */
+    public static Optional<Long> restoredNanos(FileDisk disk) {
+        try {
+            Optional<byte[]> manifest = disk.read(BackupManifest.NAME);
+            return manifest.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(RestoreCut.nanos(
+                            Instant.parse(BackupManifest.decode(manifest.get()).moment())));
+        } catch (IOException unreadable) {
+            // The start reads the manifest again, and reports the damage.
+            return Optional.empty();
+        }
     }
 }

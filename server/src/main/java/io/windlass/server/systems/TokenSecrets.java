@@ -2,6 +2,8 @@ package io.windlass.server.systems;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.VertxInternal;
@@ -42,12 +44,21 @@ public final class TokenSecrets {
     private volatile List<String> awaited = List.of();
 
     /** Answers the other nodes from now on. */
-    public TokenSecrets(OutboundWiring out, Sealing sealing, Optional<PeerNetwork> peers, IntSupplier incarnation) {
+    public TokenSecrets(
+            OutboundWiring out,
+            Sealing sealing,
+            Optional<PeerNetwork> peers,
+            IntSupplier incarnation,
+            MeterRegistry registry) {
         this.out = out;
         this.feature = Features.find(out.features(), KeysFeature.class);
         this.sealing = sealing;
         this.peers = peers;
         this.incarnation = incarnation;
+        Gauge.builder("windlass.secrets.locked", sealing::lockedCount)
+                .description(
+                        "Kinds of stored secrets, for each tenant, whose last use has failed for lack of their key")
+                .register(registry);
         peers.ifPresent(network -> network.calls(PeerLink.SEALING)
                 .serve((node, request, onAnswer) ->
                         onAnswer.accept(sealing.firstKey().getBytes(UTF_8))));

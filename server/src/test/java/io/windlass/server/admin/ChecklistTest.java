@@ -63,4 +63,21 @@ class ChecklistTest {
                                 .map(Checklist.CheckLine::name)
                                 .toList());
     }
+
+    @ParameterizedTest
+    @CsvSource({"step, windlass_clock_step_seconds -36000.0", "secrets, windlass_secrets_locked 1.0"})
+    void aDoubtedStepAndALockedSecretAreWarnings(String check, String meter) {
+        String[] answers =
+                ANSWERS.replace("\"sandbox", "\"seals\":true,\"sandbox").split(";", -1);
+        NodeFacts node = new NodeFacts(
+                URI.create("https://a"), new JsonObject(answers[0]), new JsonObject(answers[1]), answers[2] + meter);
+
+        assertEquals(
+                List.of(check),
+                new Checklist(List.of(node), NOW_SECONDS)
+                        .warnings().stream()
+                                .filter(line -> !line.isOk())
+                                .map(Checklist.CheckLine::name)
+                                .toList());
+    }
 }

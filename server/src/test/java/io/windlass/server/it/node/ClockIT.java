@@ -1,9 +1,11 @@
 package io.windlass.server.it.node;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.edge.disk.ClockNote;
+import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
@@ -64,6 +66,23 @@ class ClockIT {
                 http.post("/v1/topics/orders/messages", large).expect(200);
             }
             Await.until(() -> http.get(MESSAGES).status() == 410);
+        }
+    }
+
+    @Test
+    void anOldBackupIsALongStop(@TempDir Path other) throws IOException {
+        try (RunningServer node = start()) {
+            send(node.client(), "orders", "{\"partitions\":1}");
+        }
+        VerbRun.of("backup", "--data", data.toString(), "--to", other + "/backup")
+                .done();
+        VerbRun.of("restore", "--from", other + "/backup", "--data", other + "/copy")
+                .done();
+        step(MONTH);
+
+        try (RunningServer node = Launch.on(other.resolve("copy")).at(clock).startReady()) {
+            assertFalse(node.client().get("/metrics").body().contains("windlass_clock_gap_seconds 0.0"));
+            node.client().get(MESSAGES).has("/messages/0/value", "order");
         }
     }
 

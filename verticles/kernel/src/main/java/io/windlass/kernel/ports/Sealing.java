@@ -9,6 +9,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +39,9 @@ public final class Sealing {
     private final List<String> keys;
     private final Supplier<Optional<String>> inUse;
 
+    /** The tenants and fields whose last use has failed. */
+    private final Set<String> locked = ConcurrentHashMap.newKeySet();
+
     /**
      * Opens with any of {@code keys}.
      *
@@ -50,6 +55,11 @@ public final class Sealing {
     /** The id of the key that this node wants to seal with; empty for none. */
     public String firstKey() {
         return keys.isEmpty() ? "" : id(keys.get(0));
+    }
+
+    /** The number of fields, counted for each tenant, that {@link #open} has failed on and not opened or set since. */
+    public int lockedCount() {
+        return locked.size();
     }
 
     /** The id of the key that has sealed the end of {@code stored}; empty if it is in the clear. */
@@ -67,7 +77,9 @@ public final class Sealing {
         String keyId = inUse.get()
                 .or(() -> Optional.of(firstKey()).filter(String::isEmpty))
                 .orElseThrow(() -> new MissingKeyException("the node does not know yet which key seals: try again"));
-        return seal(keyId, tenant, field, secret);
+        String stored = seal(keyId, tenant, field, secret);
+        locked.remove(place(tenant, field));
+        return stored;
     }
 
     /** Seals with a given key. An empty id or secret leaves the secret as it is. */
@@ -75,7 +87,7 @@ public final class Sealing {
         if (keyId.isEmpty() || secret.isEmpty()) {
             return secret;
         }
-        String place = tenant + " " + field;
+        String place = place(tenant, field);
         String nonce = HexFormat.of().formatHex(derive(key(keyId), "nonce " + place + "\n" + secret), 0, 12);
         byte[] encrypted = crypt(Cipher.ENCRYPT_MODE, keyId, nonce, place, secret.getBytes(UTF_8));
         // The mode of a Stripe key is read from the words between its underscores.
@@ -92,20 +104,31 @@ public final class Sealing {
      * @throws MissingKeyException if this node lacks its key, or it was sealed for another tenant or field
      */
     public String open(int tenant, String field, String stored) {
+        try {
+            return open(place(tenant, field), stored);
+        } catch (MissingKeyException missing) {
+            locked.add(place(tenant, field));
+            throw missing;
+        }
+    }
+
+    private String open(String place, String stored) {
         Matcher sealed = SEALED.matcher(stored);
         if (!sealed.find()) {
+            locked.remove(place);
             return stored;
         }
         byte[] encrypted = sealed.group(3).replace('~', '_').getBytes(UTF_8);
-        byte[] secret = crypt(Cipher.DECRYPT_MODE, sealed.group(1), sealed.group(2), tenant + " " + field, encrypted);
+        byte[] secret = crypt(Cipher.DECRYPT_MODE, sealed.group(1), sealed.group(2), place, encrypted);
+        locked.remove(place);
         return stored.substring(0, sealed.start()) + new String(secret, UTF_8);
     }
 
-    /** Like {@link #open}; empty where that throws. */
+    /** Like {@link #open}; empty where that throws, which does not count as locked. */
     public Optional<String> tryOpen(int tenant, String field, String stored) {
         try {
-            return Optional.of(open(tenant, field, stored));
-        } catch (MissingKeyException locked) {
+            return Optional.of(open(place(tenant, field), stored));
+        } catch (MissingKeyException missing) {
             return Optional.empty();
         }
     }
@@ -140,6 +163,10 @@ public final class Sealing {
                 .filter(key -> id(key).equals(keyId))
                 .findFirst()
                 .orElseThrow(() -> new MissingKeyException("secrets.keys lacks the key " + keyId));
+    }
+
+    private static String place(int tenant, String field) {
+        return tenant + " " + field;
     }
 
     private static String id(String key) {

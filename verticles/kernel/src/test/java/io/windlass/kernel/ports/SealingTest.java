@@ -51,6 +51,19 @@ class SealingTest {
     }
 
     @Test
+    void aFieldCountsAsLockedFromAFailedUseUntilItOpens() {
+        Sealing other = agreed("new");
+        other.tryOpen(1, "field", sealed);
+        assertEquals(0, other.lockedCount());
+
+        assertThrows(MissingKeyException.class, () -> other.open(1, "field", sealed));
+        assertEquals(1, other.lockedCount());
+
+        other.open(1, "field", agreed("new").seal(1, "field", "again"));
+        assertEquals(0, other.lockedCount());
+    }
+
+    @Test
     void aKeySealsNothingBeforeTheClusterHasAgreedOnIt() {
         assertEquals("hush", Sealing.NONE.seal(1, "field", "hush"));
         assertEquals("hush", new Sealing(List.of("old"), () -> Optional.of("")).seal(1, "field", "hush"));
