@@ -199,7 +199,7 @@ public final class Callers {
                         isLegacy && isFirst ? Stream.of("") : Stream.empty())
                 .flatMap(secret -> PageToken.read(text, signer(secret, key)).stream())
                 .findFirst()
-                .filter(token -> TimeUnit.SECONDS.toMillis(token.expiresAt()) <= now + KeyRing.LIFE_MILLIS);
+                .filter(token -> TimeUnit.SECONDS.toMillis(token.expiresAt()) <= log.nowMillis() + KeyRing.LIFE_MILLIS);
     }
 
     /** A signature needs both the secret, which is on the log, and the hash of the key. */
