@@ -1,5 +1,6 @@
 package io.windlass.server.it.metrics;
 
+import static io.windlass.server.it.metrics.WatchedService.HOSTS;
 import static io.windlass.server.it.metrics.WatchedService.INTERVAL_SECONDS;
 import static io.windlass.server.it.metrics.WatchedService.RANGE_SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -162,7 +163,11 @@ class PagingOracleIT {
 
     /** Kills the pair, the node and the leader of the three. Outages begin while they are away. */
     private void restart() throws IOException {
+                // Prometheus never ends the series of a changed target if it stops before their stale markers are due.
+        String hosts = "/api/v1/query?query=count(up%7Bhost!%3D%22%22%7D)";
+        Await.untilAsserted(() -> pair.prometheus.get(hosts).has("/data/result/0/value/1", "" + SEEDS * HOSTS));
         int leader = cluster.leader(1, METRICS_PARTITION);
+
         pair.kill();
         node.kill();
         cluster.run("kill", "" + leader);
@@ -188,7 +193,7 @@ class PagingOracleIT {
         pair.write("alertmanager.yml", routes(PAIR));
     }
 
-    /** Called apart from a reload, in which Prometheus may miss a change of these files. */
+    
     private void writeTargets() throws IOException {
         for (WatchedService service : services) {
             pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
@@ -211,7 +216,7 @@ class PagingOracleIT {
 
     private String discovery(WatchedService service, String monitor) {
         return monitor.equals(PAIR)
-                ? "file_sd_configs: [{files: [" + service.job + ".yml]}]"
+                ? "file_sd_configs: [{refresh_interval: 1s, files: [" + service.job + ".yml]}]"
                 : "static_configs: " + service.targets(log.address(), monitor);
     }
 

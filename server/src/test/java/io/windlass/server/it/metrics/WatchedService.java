@@ -29,7 +29,7 @@ final class WatchedService {
     /** The alert whose rule has a range. It may end late after a restart, so it has a route that nothing edits. */
     static final String RANGE_ALERT = "Errors";
 
-    private static final int HOSTS = 4;
+    static final int HOSTS = 4;
     private static final int PATHS = 4;
     private static final String RULES = """
             - name: JOB
