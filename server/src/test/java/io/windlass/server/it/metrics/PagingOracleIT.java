@@ -163,7 +163,7 @@ class PagingOracleIT {
 
     /** Kills the pair, the node and the leader of the three. Outages begin while they are away. */
     private void restart() throws IOException {
-                // Prometheus never ends the series of a changed target if it stops before their stale markers are due.
+        // Prometheus never ends the series of a changed target if it stops before their stale markers are due.
         String hosts = "/api/v1/query?query=count(up%7Bhost!%3D%22%22%7D)";
         Await.untilAsserted(() -> pair.prometheus.get(hosts).has("/data/result/0/value/1", "" + SEEDS * HOSTS));
         int leader = cluster.leader(1, METRICS_PARTITION);
@@ -193,7 +193,6 @@ class PagingOracleIT {
         pair.write("alertmanager.yml", routes(PAIR));
     }
 
-    
     private void writeTargets() throws IOException {
         for (WatchedService service : services) {
             pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
