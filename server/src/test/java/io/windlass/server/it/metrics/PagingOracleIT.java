@@ -112,7 +112,6 @@ class PagingOracleIT {
         node.awaitReady();
         // The rules come later: they would count the hosts while those are scraped for the first time.
         configurePair("groups: []");
-        writeTargets();
 
         pair.start();
         configureWindlass("groups: []");
@@ -142,7 +141,6 @@ class PagingOracleIT {
         Await.until(() -> pair.prometheus.get("/api/v1/alertmanagers").body().contains("/api/v2/alerts"));
         log.beginChapter(false);
         pair.alertmanager.post("/-/reload", "").expect(200);
-        writeTargets();
         configureWindlass(rules);
 
         for (WatchedService service : services) {
@@ -193,12 +191,6 @@ class PagingOracleIT {
         pair.write("alertmanager.yml", routes(PAIR));
     }
 
-    private void writeTargets() throws IOException {
-        for (WatchedService service : services) {
-            pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
-        }
-    }
-
     private void configureWindlass(String rules) {
         List.of(NODE, CLUSTER).parallelStream().forEach(monitor -> {
             api(monitor).put("/v1/alertmanager-config", routes(monitor)).expect(200);
@@ -210,13 +202,10 @@ class PagingOracleIT {
     private String scrapes(String monitor) {
         return PROMETHEUS.formatted(INTERVAL_SECONDS, pair.alertmanager.base().getAuthority())
                 + services.get(0).tickerConfig(log.address(), monitor)
-                + all(service -> "- {job_name: %s, %s}\n".formatted(service.job, discovery(service, monitor)), "");
-    }
-
-    private String discovery(WatchedService service, String monitor) {
-        return monitor.equals(PAIR)
-                ? "file_sd_configs: [{refresh_interval: 1s, files: [" + service.job + ".yml]}]"
-                : "static_configs: " + service.targets(log.address(), monitor);
+                + all(
+                        service -> "- {job_name: %s, static_configs: %s}\n"
+                                .formatted(service.job, service.targets(log.address(), monitor)),
+                        "");
     }
 
     private String routes(String monitor) {

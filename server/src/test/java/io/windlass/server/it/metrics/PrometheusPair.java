@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,9 +26,7 @@ final class PrometheusPair {
     }
 
     void write(String file, String text) throws IOException {
-        // Prometheus watches files of targets, and must not read half of one.
-        Path whole = Files.writeString(directory.resolve("next"), text);
-        Files.move(whole, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+        Files.writeString(directory.resolve(file), text);
     }
 
     void start() throws IOException {

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *   <li>They forget their alerts at a restart, so no alert ends while they are away.
  *   <li>A reload of Alertmanager revives ended alerts that a receiver has not heard of. So no alert ends under a
  *       silence, and no route returns to an earlier receiver.
- *   <li>A reload may end the series of a changed job early, so Prometheus reads its targets from files.
+ *
  * </ul>
  */
 final class WatchedService {
