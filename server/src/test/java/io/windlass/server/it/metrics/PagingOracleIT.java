@@ -1,5 +1,6 @@
 package io.windlass.server.it.metrics;
 
+import static io.windlass.server.it.metrics.WatchedService.HOSTS;
 import static io.windlass.server.it.metrics.WatchedService.INTERVAL_SECONDS;
 import static io.windlass.server.it.metrics.WatchedService.RANGE_SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -111,7 +112,6 @@ class PagingOracleIT {
         node.awaitReady();
         // The rules come later: they would count the hosts while those are scraped for the first time.
         configurePair("groups: []");
-        writeTargets();
 
         pair.start();
         configureWindlass("groups: []");
@@ -141,7 +141,6 @@ class PagingOracleIT {
         Await.until(() -> pair.prometheus.get("/api/v1/alertmanagers").body().contains("/api/v2/alerts"));
         log.beginChapter(false);
         pair.alertmanager.post("/-/reload", "").expect(200);
-        writeTargets();
         configureWindlass(rules);
 
         for (WatchedService service : services) {
@@ -162,7 +161,11 @@ class PagingOracleIT {
 
     /** Kills the pair, the node and the leader of the three. Outages begin while they are away. */
     private void restart() throws IOException {
+        // Prometheus never ends the series of a changed target if it stops before their stale markers are due.
+        String hosts = "/api/v1/query?query=count(up%7Bhost!%3D%22%22%7D)";
+        Await.untilAsserted(() -> pair.prometheus.get(hosts).has("/data/result/0/value/1", "" + SEEDS * HOSTS));
         int leader = cluster.leader(1, METRICS_PARTITION);
+
         pair.kill();
         node.kill();
         cluster.run("kill", "" + leader);
@@ -188,13 +191,6 @@ class PagingOracleIT {
         pair.write("alertmanager.yml", routes(PAIR));
     }
 
-    /** Called apart from a reload, in which Prometheus may miss a change of these files. */
-    private void writeTargets() throws IOException {
-        for (WatchedService service : services) {
-            pair.write(service.job + ".yml", service.targets(log.address(), PAIR));
-        }
-    }
-
     private void configureWindlass(String rules) {
         List.of(NODE, CLUSTER).parallelStream().forEach(monitor -> {
             api(monitor).put("/v1/alertmanager-config", routes(monitor)).expect(200);
@@ -206,13 +202,10 @@ class PagingOracleIT {
     private String scrapes(String monitor) {
         return PROMETHEUS.formatted(INTERVAL_SECONDS, pair.alertmanager.base().getAuthority())
                 + services.get(0).tickerConfig(log.address(), monitor)
-                + all(service -> "- {job_name: %s, %s}\n".formatted(service.job, discovery(service, monitor)), "");
-    }
-
-    private String discovery(WatchedService service, String monitor) {
-        return monitor.equals(PAIR)
-                ? "file_sd_configs: [{files: [" + service.job + ".yml]}]"
-                : "static_configs: " + service.targets(log.address(), monitor);
+                + all(
+                        service -> "- {job_name: %s, static_configs: %s}\n"
+                                .formatted(service.job, service.targets(log.address(), monitor)),
+                        "");
     }
 
     private String routes(String monitor) {
