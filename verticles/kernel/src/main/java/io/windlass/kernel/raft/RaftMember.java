@@ -88,7 +88,6 @@ final class RaftMember {
         this.proposer = new Proposer(() -> node, leadership, library.tasks(), onError);
         this.handOver = new HandOver(library.tasks(), leadership, clocks, library::isLost, proposer::resume);
         leadership.declineIf(() -> handOver.declines(node));
-
         this.digests = library.digests(store.saved().member());
 
         this.emptyAppends = new EmptyAppends(library.tasks());
