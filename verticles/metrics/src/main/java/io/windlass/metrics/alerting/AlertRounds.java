@@ -226,7 +226,7 @@ public final class AlertRounds {
         update(tenant, board -> {
             long now = samples.nowMillis();
             if (isAlone) {
-                rules.gap.extend(now);
+                rules.gap.leaveOpen();
             }
             if (samples.isWhole() || isAlone || !rules.gap.isRecent(now)) {
                 rules.follow(board, now).forEach(run -> evaluate(run, now, ruleWorkers));

@@ -156,6 +156,11 @@ final class Evaluation {
         }
     }
 
+    /** A pending alert that stayed for longer would fire at its next match, without its {@code for}. */
+    private boolean isKept(Alert alert) {
+        return alert != null && (alert.firing() || gap.isFresh(queriedAt));
+    }
+
     private Map<Labels, Series> record(List<Series> result) {
         Map<Labels, Series> recorded = named(result);
         if (recorded.size() < result.size()) {
@@ -193,7 +198,7 @@ final class Evaluation {
         Iterator<Map.Entry<Labels, Series>> rest = present.entrySet().iterator();
         List<Alert> first = nextBatch(rest, starts);
         change(board -> {
-            endMissing(board, labels -> present.containsKey(labels) || (keepsAll && active.containsKey(labels)));
+            endMissing(board, labels -> present.containsKey(labels) || (keepsAll && isKept(active.get(labels))));
             admit(board, first);
         });
         while (rest.hasNext()) {

@@ -49,7 +49,7 @@ final class EvaluationGap {
     /** Series that ended up to this time were seen to end. It is later than {@link #from} after two gaps in a row. */
     private volatile long watchedTo;
 
-    /** Goes on while this node acts alone, because it may miss targets, and the samples that go to other nodes. */
+    /** Has no end if this node acts alone, because it may miss targets, and the samples that go to other nodes. */
     private volatile long to;
 
     EvaluationGap(long now) {
@@ -107,13 +107,18 @@ final class EvaluationGap {
     }
 
     /** Notes that this node acts alone. */
-    void extend(long now) {
-        to = now;
+    void leaveOpen() {
+        to = Long.MAX_VALUE;
+    }
+
+    /** Whether the first scrapes after the gap may still be missing. */
+    boolean isFresh(long at) {
+        return at - since < SLACK_MILLIS_MAX;
     }
 
     /** A node that takes over soon after a gap learns of that one too. */
     Series watermark(long now) {
-        Labels labels = Labels.of(Labels.METRIC, WATERMARK, ALONE, to > since && isRecent(now) ? "true" : "");
+        Labels labels = Labels.of(Labels.METRIC, WATERMARK, ALONE, to > since ? "true" : "");
         return Series.of(labels, now, (double) (from < to && isRecent(now) ? from : now));
     }
 
@@ -135,6 +140,7 @@ final class EvaluationGap {
         return isRecent(at) && inputs.selectors.stream().anyMatch(selector -> hasLost(source, selector, at, budget));
     }
 
+    /** The series {@code up} of a target counts as lost until its first scrape, since it may have failed in the gap. */
     private boolean hasLost(SampleSource source, List<Matcher> selector, long at, SampleBudget budget) {
         AtomicBoolean hasLost = new AtomicBoolean();
         source.read(selector, from - RECENT_MILLIS, at, budget, series -> {
@@ -143,7 +149,10 @@ final class EvaluationGap {
                     && series.time(last) <= to
                     && (Series.isStale(series.value(last))
                             ? series.time(last) > watchedTo
-                            : series.time(last) <= at - RECENT_MILLIS)) {
+                            : series.time(last) <= at - RECENT_MILLIS
+                                    || (isFresh(at)
+                                            && series.labels().metric().equals("up")
+                                            && series.time(last) <= since))) {
                 hasLost.set(true);
             }
             budget.releaseSamples();

@@ -42,14 +42,14 @@ final class Confirmation {
     /**
      * Called every second.
      *
-     * @param hasAll whether this node has the samples of a majority, and no other node has to publish before it
+     * @param hasAll whether this node has the samples of a majority
      */
     void turn(long now, boolean hasLeader, boolean hasAll) throws IOException {
         boolean isPending = isPending();
         turns = isPending && hasLeader && hasAll ? turns + 1 : 0;
         try {
             if (nodes.isLeading() || (isPending && !hasLeader)) {
-                SampleBatch batch = stores.of(0).batch().exempt().derived();
+                SampleBatch batch = stores.of(0).batch().exempt();
                 batch.series(Labels.of(Labels.METRIC, ACTING, "node", nodes.node()));
                 batch.add(now, 1);
                 stores.of(0).add(batch);

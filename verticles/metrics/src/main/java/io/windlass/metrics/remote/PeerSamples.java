@@ -54,7 +54,7 @@ final class PeerSamples {
 
     private boolean hasAll;
     private long confirmedStart;
-    private boolean isConfirming;
+
     private boolean awaitsConfirmation;
 
     /**
@@ -147,15 +147,10 @@ final class PeerSamples {
         confirmedStart = ofStart;
     }
 
-    /** Records which of the two nodes is about to confirm samples. Catching up includes that. */
-    void confirming(boolean ofPeer, boolean ofThisNode) {
-        isConfirming = ofPeer;
-        awaitsConfirmation = ofPeer || ofThisNode;
+    /** Records whether one of the two nodes is about to confirm samples. Catching up includes that. */
+    void confirming(boolean isConfirming) {
+        awaitsConfirmation = isConfirming;
         isBehind &= awaitsConfirmation || !isComplete();
-    }
-
-    boolean isConfirming() {
-        return isConfirming;
     }
 
     /** Whether the peer says that it has begun on an empty disk, and has not fetched all. */

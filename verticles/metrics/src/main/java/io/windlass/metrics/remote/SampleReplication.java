@@ -264,18 +264,13 @@ public final class SampleReplication {
         }
     }
 
-    /** Of several nodes that have acted alone, the first by name publishes first, and overrules the others. */
     private void confirm(long now) throws IOException {
         ClusterPeers nodes = holding.nodes();
         long returnedAt = Math.max(awayAt, minorityAt);
         boolean hasAll = returnedAt < now
                 && holders().stream()
                         .filter(link::isReachable)
-                        .allMatch(other -> of(
-                                other,
-                                one -> one.isHeardSince(returnedAt)
-                                        && one.isComplete()
-                                        && !(one.isConfirming() && other.compareTo(nodes.node()) < 0)));
+                        .allMatch(other -> of(other, one -> one.isHeardSince(returnedAt) && one.isComplete()));
         confirmation.turn(
                 now,
                 nodes.isLeading()
@@ -339,7 +334,7 @@ public final class SampleReplication {
         tell(node, one -> {
             one.reported(in.u8() == 1, in.u64(), in.u8() == 1);
             in.u64();
-            one.confirming(in.remaining() > 0 && in.u8() == 1, isConfirming);
+            one.confirming((in.remaining() > 0 && in.u8() == 1) || isConfirming);
         });
     }
 

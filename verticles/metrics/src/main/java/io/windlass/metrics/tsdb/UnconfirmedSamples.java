@@ -2,7 +2,6 @@ package io.windlass.metrics.tsdb;
 
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.promql.limits.SampleBudget;
-import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.chunk.Bits;
 import io.windlass.metrics.tsdb.chunk.ChunkCursor;
@@ -76,10 +75,6 @@ public final class UnconfirmedSamples {
                 if (!isOverruled.test(samples.time(i))) {
                     batch.add(samples.time(i), samples.value(i));
                 }
-            }
-            if (batch.size() > 0 && series.labels.metric().equals("up")) {
-                // All nodes may have been cut off, so a target is not down any longer until a leader finds it so.
-                batch.add(batch.time(batch.size() - 1) + 1, Series.STALE_MARKER);
             }
             store.add(batch);
             remove(series, time -> samples.indexOf(time) >= 0);

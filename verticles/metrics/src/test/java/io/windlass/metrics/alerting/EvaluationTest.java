@@ -117,6 +117,41 @@ class EvaluationTest {
     }
 
     @Test
+    void aNodeAloneHoldsNoPendingAlertForLongAndResolvesNoneAtAFreshMarker() {
+        rules("{alert: Full, expr: disk > 95, for: 10m}", "{alert: Busy, expr: disk > 90}");
+        watched.set(97, "__name__", "disk");
+        watched.pass(8);
+        watched.outage(10);
+        watched.isAlone = true;
+        watched.pass(5);
+
+        watched.unset("__name__", "disk");
+        watched.pass(70);
+
+        assertEquals(List.of("Busy FIRING"), watched.states());
+    }
+
+    @Test
+    void anAlertOnATargetWaitsForItsFirstScrapeAfterAGap() {
+        rules("{alert: Down, expr: up == 0}");
+        watched.set(1, "__name__", "up");
+        watched.pass(10);
+        watched.pause("__name__", "up");
+        // The alert of a node that was alone, whose samples were dropped.
+        watched.set(0, "__name__", "up", "host", "dropped");
+        watched.pass(1);
+        watched.forget("__name__", "up", "host", "dropped");
+        watched.outage(30);
+
+        watched.pass(10);
+        assertEquals(List.of("Down FIRING"), firing());
+
+        watched.set(1, "__name__", "up");
+        watched.pass(1);
+        assertEquals(List.of(), firing());
+    }
+
+    @Test
     void aGapDelaysNoAlertOnARecordedRatio() {
         rules("{record: r, expr: 'avg_over_time(failed[5m])'}", "{alert: Fails, expr: r > 1}");
         watched.set(0, "__name__", "failed");

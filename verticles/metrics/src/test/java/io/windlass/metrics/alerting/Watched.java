@@ -199,6 +199,12 @@ final class Watched {
         store(Labels.of(labels), now + 1, Series.of(Labels.EMPTY, now, Series.STALE_MARKER));
     }
 
+    /** Drops all samples of a series. */
+    void forget(String... labels) {
+        pause(labels);
+        stored.remove(Labels.of(labels));
+    }
+
     /** Stops the samples of a series. */
     void pause(String... labels) {
         values.remove(Labels.of(labels));
@@ -248,7 +254,7 @@ final class Watched {
     private void look() {
         values.forEach((labels, value) -> store(labels, now, Series.of(labels, now, value)));
         if (isAlone) {
-            tenant.gap.extend(now);
+            tenant.gap.leaveOpen();
         }
         runs.addAll(tenant.follow(board, now));
         runs.removeIf(run -> !run.isCurrent());

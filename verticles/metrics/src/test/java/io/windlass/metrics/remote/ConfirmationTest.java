@@ -133,17 +133,18 @@ class ConfirmationTest extends ThreeStores {
     }
 
     @Test
-    void ofThreeNodesThatWereAloneOnePublishes() throws IOException {
+    void ofThreeNodesThatWereAloneNonePublishes() throws IOException {
         startAll();
         isSplit = true;
         for (int second = 0; second < 30; second++) {
             derive("b", TOTAL, now + 300, 7);
             derive("c", TOTAL, now + 600, 9);
-            evaluate("a", 1);
+            derive("a", TOTAL, now, 0);
+            pass(1);
         }
         isSplit = false;
         leader = Optional.of("a");
-        pass(20);
+        evaluate("a", 20);
 
         assertAllHave(TOTAL);
     }
@@ -168,7 +169,7 @@ class ConfirmationTest extends ThreeStores {
     }
 
     @Test
-    void aPublishedFailureEndsAndADeletedResultStaysDeleted() throws IOException {
+    void aFailureIsPublishedAndADeletedResultStaysDeleted() throws IOException {
         startAll();
         cutOff = "a";
         long failedAt = now;
@@ -179,7 +180,7 @@ class ConfirmationTest extends ThreeStores {
         leader = Optional.of("a");
         pass(20);
 
-        assertEquals(Map.of(UP, failedAt + "=0.0 " + (failedAt + 1) + "=NaN "), samples("c", 0));
+        assertEquals(Map.of(UP, failedAt + "=0.0 "), samples("c", 0));
     }
 
     @Test
