@@ -46,12 +46,12 @@ class ForwardingTest {
         // other
         List<String> ofLeader;
         List<String> ofFollower;
-        try (JoinedCluster cluster = new JoinedCluster(directory.resolve("1"), 1)) {
+        try (JoinedCluster cluster = new JoinedCluster(directory.resolve("1"), 1, JoinedNode.TIMELESS)) {
             ofLeader = everything(cluster.node("a"));
             assertEquals(0, cluster.peers.calls());
         }
         // when
-        try (JoinedCluster cluster = new JoinedCluster(directory.resolve("2"), 1)) {
+        try (JoinedCluster cluster = new JoinedCluster(directory.resolve("2"), 1, JoinedNode.TIMELESS)) {
             ofFollower = everything(cluster.node("b"));
             assertTrue(cluster.peers.calls() > 10, "nothing was forwarded");
         }

@@ -54,6 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** One of several nodes, with its ports, in a process of a test. */
@@ -65,6 +66,9 @@ final class JoinedNode implements AutoCloseable {
 
     /** The number of commands that may wait at once. */
     static final int COMMANDS_MAX = 1_000;
+
+    /** A wait budget with which no time passes: nothing times out, and frames have the times 1, 2, 3 and so on. */
+    static final long TIMELESS = TimeUnit.HOURS.toNanos(1);
 
     /** So few that any command that waits is worth a frame beside the one in flight. */
     private static final int FRAME_EVENTS = 7;
@@ -142,7 +146,7 @@ final class JoinedNode implements AutoCloseable {
         PartitionVerticle partition = new PartitionVerticle(
                 new NodeResources(
                         disk,
-                        new Still(),
+                        new Still(waitNanos == TIMELESS ? timeNanos::get : System::nanoTime),
                         () -> 1,
                         any -> Pinning.off(),
                         any -> ReplicaLink.NONE,
@@ -210,8 +214,13 @@ final class JoinedNode implements AutoCloseable {
         disk.close();
     }
 
-    /** Frames have the times 1, 2, 3 and so on, so that two runs give the same answers. */
     private final class Still implements Clock {
+        private final LongSupplier monotonic;
+
+        Still(LongSupplier monotonic) {
+            this.monotonic = monotonic;
+        }
+
         @Override
         public long epochNanos() {
             return timeNanos.get();
@@ -219,7 +228,7 @@ final class JoinedNode implements AutoCloseable {
 
         @Override
         public long monotonicNanos() {
-            return System.nanoTime();
+            return monotonic.getAsLong();
         }
     }
 

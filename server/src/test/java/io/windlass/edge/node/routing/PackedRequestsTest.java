@@ -223,7 +223,7 @@ class PackedRequestsTest {
 
     /** No command times out. */
     private JoinedCluster start() throws Exception {
-        return start(TimeUnit.HOURS.toNanos(1));
+        return start(JoinedNode.TIMELESS);
     }
 
     private JoinedCluster start(long waitNanos) throws Exception {

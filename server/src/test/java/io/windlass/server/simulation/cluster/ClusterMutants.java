@@ -13,8 +13,8 @@ final class ClusterMutants {
             planted(
                     "a leader decides before the first entry of its term has committed",
                     RAFT + "Leadership.java",
-                    "if (leads && ownFirst.isPresent() && ownFirst.get() == entry) {",
-                    "if (leads) {"),
+                    "if (leads && ownFirst.isPresent() && ownFirst.get() == entry && !declines.getAsBoolean()) {",
+                    "if (leads && !declines.getAsBoolean()) {"),
             planted(
                     "a frame is applied again when the library starts again",
                     RAFT + "FrameMachine.java",

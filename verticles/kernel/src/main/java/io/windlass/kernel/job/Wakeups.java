@@ -153,6 +153,11 @@ public final class Wakeups {
             setTimer(turnNanos);
         }
 
+        /** Tasks keep the way to it across restarts of the replica, so it must not belong to one run. */
+        private Deadlines deadlines() {
+            return new Deadlines(led.map(Partition::timeNanos).orElseGet(clock::epochNanos), this::wakeAt, readings());
+        }
+
         void turn(Partition partition) {
             long deadline = deadlineNanos;
             long now = version.applyAsLong(partition);
@@ -168,7 +173,7 @@ public final class Wakeups {
             }
             seenVersion = now;
             try {
-                task.run(partition, () -> new Deadlines(partition.timeNanos(), this::wakeAt, readings()));
+                task.run(partition, this::deadlines);
             } catch (RuntimeException bug) {
                 wakeAt(0);
                 throw bug;
