@@ -94,7 +94,8 @@ class ChangedRoundingIT {
         accept("7").refused(2, "one of the partitions");
         accept("1").done();
         try (RunningServer node = start(build, 0).awaitReady()) {
-            node.client().get(BALANCE).has("/payable", "29.45");
+            // The ledger has logged its amounts, and a seller's payable is the balance there.
+            node.client().get(BALANCE).has("/payable", "29.44");
         }
     }
 
