@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +30,7 @@ final class ConfigUpload {
     private static final String TEMPLATES = "/v1/alert-templates";
     private static final String YAML = "application/yaml";
     private static final String JOBS = "scrape_configs";
+    private static final String RELABELING = "alert_relabel_configs";
     private static final int NAME_CHARS_MAX = 64;
     private static final Pattern WHOLE_BOUND =
             Pattern.compile("(?<=[{,\\s])(le|quantile) *(=|!=) *(\\\\?\"|'{1,2})(-?\\d{1,6})\\3");
@@ -38,6 +39,9 @@ final class ConfigUpload {
     private final MoveReport report;
     private final String options;
     private final boolean prunes;
+
+    /** The configurations that have a pattern without a file. */
+    private final Set<Path> incomplete = new HashSet<>();
 
     ConfigUpload(PatientNode node, MoveReport report, PrometheusOptions options) {
         this.prunes = options.prunes;
@@ -50,7 +54,7 @@ final class ConfigUpload {
         Consumer<String> warnings = report.warningsOf(file.path());
         file.inline("global", warnings);
         file.inline("receivers", warnings);
-        List<Path> templates = file.files("templates", warnings);
+        List<Path> templates = files(file, "templates");
         Set<String> names = new HashSet<>();
         for (Path template : templates) {
             String name = template.getFileName().toString();
@@ -96,13 +100,36 @@ final class ConfigUpload {
             }
             all.addAll(jobs);
         }
-        Map<String, Path> rules = named(file.files("rule_files", warnings));
+        Map<String, Path> rules = named(files(file, "rule_files"));
         file.tree().remove(List.of("scrape_config_files", "rule_files"));
         if (hasRoutes && file.tree().get("alerting") instanceof ObjectNode alerting) {
+            keepRelabeling(file.path(), alerting);
             alerting.remove("alertmanagers");
         }
         put(PROMETHEUS + options + "&dry_run=true", file);
         return rules;
+    }
+
+    private List<Path> files(ConfigFile file, String member) throws IOException {
+        return file.files(member, report.warningsOf(file.path()).andThen(miss -> incomplete.add(file.path())));
+    }
+
+    /** Prometheus applies the relabeling of an Alertmanager after the common one. */
+    private static void keepRelabeling(Path file, ObjectNode alerting) throws IOException {
+        Set<JsonNode> lists = new HashSet<>();
+        alerting.path("alertmanagers")
+                .forEach(one -> lists.add(one.hasNonNull(RELABELING) ? one.get(RELABELING) : alerting.arrayNode()));
+        if (lists.size() > 1 || !lists.stream().allMatch(JsonNode::isArray)) {
+            throw new IOException(
+                    file + ": the node replaces all alertmanagers, so they need the same list " + RELABELING);
+        }
+        for (JsonNode list : lists) {
+            JsonNode common =
+                    alerting.hasNonNull(RELABELING) ? alerting.get(RELABELING) : alerting.putArray(RELABELING);
+            if (common instanceof ArrayNode all) {
+                list.forEach(all::add);
+            }
+        }
     }
 
     /** Files of the same name get that of their directory in front. */
@@ -141,37 +168,56 @@ final class ConfigUpload {
         Set<String> others = new TreeSet<>();
         get(RULES).getJsonArray("files").forEach(name -> others.add(name.toString()));
         others.removeAll(files.keySet());
+        Set<String> uploaded = new HashSet<>();
+        Set<String> oldNames = new TreeSet<>();
         for (Map.Entry<String, Path> one : files.entrySet()) {
             Path file = one.getValue();
-            String oldName = name(file, one.getKey().equals(name(file, false)));
             NodeApi.Response answer = node.send("PUT", RULES + "/" + one.getKey(), YAML, ruleText(file));
             if (!PatientNode.isRefusal(answer)) {
-                List<String> groups = members(answer.json(), "groups");
-                report.uploaded(file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups.size()));
-                // A file of that name without any of these groups is somebody else's.
-                if (others.contains(oldName)
-                        && !Collections.disjoint(groups, members(get(RULES + "/" + oldName), "groups"))) {
-                    others.remove(oldName);
-                    remove(RULES + "/" + oldName);
-                }
+                int groups = members(answer.json(), "groups").size();
+                report.uploaded(file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups));
+                uploaded.addAll(ruleNames(answer.json()));
+                oldNames.add(name(file, one.getKey().equals(name(file, false))));
             } else if (Files.readString(file).lines().allMatch(line -> line.matches("\\s*(#.*)?"))) {
                 report.warningsOf(file).accept("it has no rules");
             } else {
                 report.refused(file + ": " + PatientNode.reason(answer));
-                others.remove(oldName);
             }
         }
         for (String name : others) {
-            other(config, RULES + "/" + name);
+            if (oldNames.contains(name)
+                    && report.isWhole()
+                    && uploaded.containsAll(ruleNames(get(RULES + "/" + name)))) {
+                remove(RULES + "/" + name);
+            } else {
+                other(config, RULES + "/" + name);
+            }
         }
+    }
+
+    /** The rules of a file on the node, each with the name of its group. */
+    private static List<String> ruleNames(JsonObject file) {
+        List<String> names = new ArrayList<>();
+        for (Object item : file.getJsonArray("groups")) {
+            JsonObject group = (JsonObject) item;
+            for (Object one : group.getJsonArray("rules", new JsonArray())) {
+                JsonObject rule = (JsonObject) one;
+                names.add(group.getString("name") + "\n" + rule.getValue("alert") + "\n" + rule.getValue("record"));
+            }
+        }
+        return names;
     }
 
     /** Prunes or names a file of the node that {@code config} has not brought. */
     private void other(Path config, String path) throws IOException, InterruptedException {
-        if (prunes) {
-            remove(path);
-        } else {
+        if (!prunes) {
             report.warningsOf(config).accept("the node also has " + path + ": --prune removes it");
+        } else if (incomplete.contains(config)) {
+            report.refused("the removal of " + path + ": a pattern in " + config + " matches no file");
+        } else if (!report.isWhole()) {
+            report.refused("the removal of " + path + ": it may stand in for what was refused");
+        } else {
+            remove(path);
         }
     }
 

@@ -69,12 +69,21 @@ class ImportAgainIT {
             Files.delete(directory.resolve("web/alerts.yml"));
             write("db/alerts.yml", "groups: 7");
             assertEquals(1, run("--prune").exit());
-            assertEquals("[db-alerts.yml]", files());
-            node.get("/v1/alert-templates/old.tmpl").expect(404);
+            assertEquals("[db-alerts.yml,db-gone.yml,gone.yml,web-alerts.yml]", files());
 
-            write("db/alerts.yml", rules("db"));
+            Files.delete(directory.resolve("db/alerts.yml"));
+            assertEquals(1, run("--prune").exit());
+            assertEquals("[db-alerts.yml,db-gone.yml,gone.yml,web-alerts.yml]", files());
+
+            write("db/alerts.yml", rules("db").replace("alert: db", "alert: other"));
             run().done();
+            assertEquals("[alerts.yml,db-alerts.yml,db-gone.yml,gone.yml,web-alerts.yml]", files());
+
+            node.get("/v1/alert-templates/old.tmpl").expect(200);
+            write("new.tmpl", "{{ define \"b\" }}b{{ end }}");
+            run("--prune").done();
             assertEquals("[alerts.yml]", files());
+            node.get("/v1/alert-templates/old.tmpl").expect(404);
         }
     }
 
@@ -84,7 +93,9 @@ class ImportAgainIT {
                 global: {evaluation_interval: 2s, external_labels: {site: lab}}
                 rule_files: [rules.yml]
                 alerting:
-                  alertmanagers: [{static_configs: [{targets: ['127.0.0.1:9']}]}]
+                  alertmanagers:
+                  - static_configs: [{targets: ['127.0.0.1:9']}]
+                    alert_relabel_configs: [{source_labels: [severity], target_label: team}]
                   alert_relabel_configs: [{source_labels: [site], target_label: severity}]
                 """);
         write("alertmanager.yml", "{route: {receiver: a}, receivers: [{name: a}]}");
@@ -100,7 +111,7 @@ class ImportAgainIT {
             node.get(query).has("/data/result/0/value/1", "30");
             node.post("/v1/alert-rules/backtest", "{rule: " + rule + ", from: 1000, to: 2000}")
                     .has("/count", "1");
-            Await.untilAsserted(() -> node.get("/api/v2/alerts").has("/0/labels/severity", "lab"));
+            Await.untilAsserted(() -> node.get("/api/v2/alerts").has("/0/labels/team", "lab"));
             node.put("/v1/prometheus-config", "{\"alerting\":{\"alert_relabel_configs\":[{\"action\":\"x\"}]}}")
                     .expect(400);
         }

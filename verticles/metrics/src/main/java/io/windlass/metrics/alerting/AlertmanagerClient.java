@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Posts a tenant's alerts to the Alertmanagers of its receivers as Prometheus does: after each
- * change, and every minute. Alertmanager drops repeats, so none of this state is on the log.
+ * change, and every minute. Alertmanager drops repeats, so the log has only the alerts that it takes for firing.
  */
 final class AlertmanagerClient {
     private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerClient.class);
@@ -33,17 +34,17 @@ final class AlertmanagerClient {
     private final Pager pager;
     private final NotificationMeters meters;
     private final Map<String, Posted> posted = new ConcurrentHashMap<>();
-    private long ranAt;
 
     /**
      * The posts to a receiver.
      *
      * @param dueMillis the next post of each {@link AlertmanagerClient#state}
-     * @param known the {@link AlertmanagerClient#firing}s that it has got
+     * @param news by their keys, whether the alerts fire that it has got since the last round
      * @param heldUntil the end of a pause that the receiver has asked for
      * @param turn selects the node that posts
      */
-    private record Posted(String url, Map<String, Long> dueMillis, Set<String> known, long heldUntil, int turn) {}
+    private record Posted(
+            String url, Map<String, Long> dueMillis, Map<String, Boolean> news, long heldUntil, int turn) {}
 
     AlertmanagerClient(int tenant, Pager pager, NotificationMeters meters) {
         this.meters = meters;
@@ -52,7 +53,7 @@ final class AlertmanagerClient {
     }
 
     /** Posts the alerts that are due. */
-    void run(AlertState board, String externalUrl, long now) {
+    void run(AlertState board, NotificationLog log, String externalUrl, long now) {
         posted.keySet().retainAll(board.receivers.keySet());
         board.receivers.forEach((name, receiver) -> {
             if (receiver.alertmanager() != null) {
@@ -61,22 +62,39 @@ final class AlertmanagerClient {
                         name,
                         (same, old) -> old != null && old.url().equals(url)
                                 ? old
-                                : new Posted(url, new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), 0, 0));
-                post(name, receiver, last, routed(board, name, last.known(), externalUrl, now), now);
+                                : new Posted(url, new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), 0, 0));
+                List<SentAlert> all = SentAlert.all(board, externalUrl);
+                post(name, receiver, last, routed(board, name, all, known(log, name, last, all, now), now), now);
             }
         });
-        ranAt = now;
+    }
+
+    /** Brings the receipt of a receiver up to date, in a group of no route. Returns its keys. */
+    private static Set<String> known(NotificationLog log, String receiver, Posted last, List<SentAlert> all, long now) {
+        String key = NotifiedGroup.key(receiver + " " + last.url(), Map.of());
+        Set<String> before = Stream.ofNullable(log.groups.get(key))
+                .flatMap(NotifiedGroup::firing)
+                .collect(Collectors.toSet());
+        Map<String, Boolean> news = Map.copyOf(last.news());
+        news.forEach(last.news()::remove);
+        Set<String> known = all.stream()
+                .map(SentAlert::key)
+                .filter(alert -> news.getOrDefault(alert, before.contains(alert)))
+                .collect(Collectors.toSet());
+        if (!known.equals(before)) {
+            var timer = new NotifiedGroup.Timer(now, 0, false, false);
+            log.put(
+                    key,
+                    new NotifiedGroup(
+                            "", Map.of(), timer, Map.of(receiver, NotifiedGroup.Receipt.settled(known, now, now))));
+        }
+        return known;
     }
 
     /** A muted alert stays if the Alertmanager knows it, which would otherwise resolve it. */
-    private List<SentAlert> routed(AlertState board, String receiver, Set<String> known, String externalUrl, long now) {
-        List<SentAlert> all = SentAlert.all(board, externalUrl);
-        known.retainAll(all.stream().map(AlertmanagerClient::firing).collect(Collectors.toSet()));
+    private static List<SentAlert> routed(
+            AlertState board, String receiver, List<SentAlert> all, Set<String> known, long now) {
         Muting muting = new Muting(board, all, now);
-        if (now - ranAt > Duty.PATIENCE_MILLIS) {
-            // An earlier leader has posted the alerts that fired before their silences.
-            all.stream().filter(muting::isSilencedLater).forEach(alert -> known.add(firing(alert)));
-        }
         return all.stream()
                 .filter(alert -> !alert.firing()
                         || (alert.alert().isOfRule()
@@ -84,13 +102,9 @@ final class AlertmanagerClient {
                                 : alert.alert().endsAt() > now))
                 .filter(alert -> RouteNode.taking(board.routes, alert.labels()).stream()
                         .filter(route -> route.receiver().equals(receiver))
-                        .anyMatch(route -> known.contains(firing(alert))
+                        .anyMatch(route -> known.contains(alert.key())
                                 || (route.schedule().mutedBy(now).isEmpty() && !muting.isMuted(alert))))
                 .toList();
-    }
-
-    private static String firing(SentAlert alert) {
-        return alert.key() + alert.alert().firedAt();
     }
 
     private static String state(SentAlert alert) {
@@ -118,12 +132,12 @@ final class AlertmanagerClient {
             pager.send(receiver, new Pager.Page(tenant, "", group, Pager.Recipients.ALL), last.turn(), sent -> {
                 meters.count(NotificationMeters.ALERTMANAGER, sent.isDelivered(), false);
                 if (sent.isDelivered()) {
-                    some.forEach(alert -> last.known().add(firing(alert)));
+                    some.forEach(alert -> last.news().put(alert.key(), alert.firing()));
                 } else {
                     LOG.warn("Alertmanager of {} fails: {}", name, sent.words());
                     some.forEach(alert -> times.replace(state(alert), now + RETRY_MILLIS));
                     long heldUntil = now + sent.retryAfterSeconds() * 1_000;
-                    posted.put(name, new Posted(last.url(), times, last.known(), heldUntil, last.turn() + 1));
+                    posted.put(name, new Posted(last.url(), times, last.news(), heldUntil, last.turn() + 1));
                 }
             });
         }

@@ -125,7 +125,7 @@ final class Deliveries {
             hasRoom = refusal.isEmpty();
             dispatcher.due.sort(Comparator.comparingLong(one -> one.receipt().dueAt()));
             dispatcher.due.forEach(destination -> attempt(board, log, destination, url, now));
-            relay.run(board, url, now);
+            relay.run(board, log, url, now);
             announcements.run(board, log.queued);
             announcements.forgetEnded(board, dispatcher.needed, now);
             return hasRoom;
@@ -155,7 +155,7 @@ final class Deliveries {
                 sending.remove(group.key() + destination.key());
                 lanes.compute(lane, (same, count) -> count == 1 ? null : count - 1);
                 sendingChars.addAndGet(-chars);
-                destination.note(later, sent, now, now + (System.nanoTime() - start) / 1_000_000);
+                destination.note(later, sent, pager.nodes(), now, now + (System.nanoTime() - start) / 1_000_000);
                 count(destination, sent, now);
                 done.complete();
             });

@@ -85,11 +85,11 @@ record Destination(
                 && alerts().allMatch(one -> !one.firing() && now - one.alert().endsAt() > END_MILLIS_MAX);
     }
 
-    /** Notes the outcome of the attempt that began at {@code sentAt}. */
-    void note(NotificationLog log, Sent sent, long sentAt, long now) {
+    /** Notes the outcome of the attempt that began at {@code sentAt}. A refusal counts once all nodes have tried. */
+    void note(NotificationLog log, Sent sent, int nodes, long sentAt, long now) {
         long interval = group.route().policy().intervalMillis();
         int failures = receipt.failures() + 1;
-        long pause = sent.isRefused() ? interval : Math.min(interval, BACKOFF.millis(failures));
+        long pause = sent.isRefused() && failures >= nodes ? interval : Math.min(interval, BACKOFF.millis(failures));
         Receipt failed = receipt.dueAt(now + Math.max(pause, sent.retryAfterSeconds() * 1_000), failures);
         if (sent.isDelivered() || !sent.missed().isEmpty() || isLastAttempt(sentAt)) {
             log.put(group.key(), key, Receipt.settled(group.firing(), sentAt - integration.delayMillis(), sentAt));

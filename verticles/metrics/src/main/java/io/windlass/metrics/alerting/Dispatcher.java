@@ -158,7 +158,7 @@ final class Dispatcher {
         Receipt receipt = before.receipt();
         for (SentAlert alert : before.group().ended()) {
             if (before.lacksEnd(alert) && (!receipt.isOwed() || receipt.firing().contains(alert.key()))) {
-                needed.add(alert.key());
+                needed.add(SentAlert.identity(alert.alert()));
             }
         }
         if (!(isFlush || isDue(receipt)) || sending.contains(before.group().key() + before.key())) {

@@ -81,15 +81,6 @@ final class Muting {
         return silences(alert).map(Silence::id).sorted().toList();
     }
 
-    /** Whether an alert is silenced, and fired before that. */
-    boolean isSilencedLater(SentAlert alert) {
-        return silences(alert)
-                        .mapToLong(one -> Silence.millis(one.startsAt()))
-                        .min()
-                        .orElse(0)
-                > alert.alert().firedAt();
-    }
-
     private Stream<Silence> silences(SentAlert alert) {
         Labels labels = alert.labels();
         List<Active> candidates = new ArrayList<>(unindexed);

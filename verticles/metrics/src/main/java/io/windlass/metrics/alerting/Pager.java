@@ -72,9 +72,8 @@ public final class Pager {
     /** Makes an attempt; turn 0 is this node's. It does not wait. */
     void send(Receiver receiver, Page page, int turn, Consumer<Sent> onSent) {
         // A node that acts alone must not get around its clearance.
-        List<String> nodes = peers.lacks(6) || entries.duty().isAlone()
-                ? List.of()
-                : others.stream().filter(peers::isReachable).toList();
+        List<String> nodes = helpers();
+
         int place = turn % (nodes.size() + 1);
         workers.execute(() -> {
             byte[] json = place == 0 ? new byte[0] : bytes(page);
@@ -93,6 +92,17 @@ public final class Pager {
                     answer -> onSent.accept(
                             answer.map(one -> read(one, Sent.class)).orElse(lost)));
         });
+    }
+
+    /** The number of nodes that take turns. */
+    int nodes() {
+        return helpers().size() + 1;
+    }
+
+    private List<String> helpers() {
+        return peers.lacks(6) || entries.duty().isAlone()
+                ? List.of()
+                : others.stream().filter(peers::isReachable).toList();
     }
 
     private void serve(byte[] question, Consumer<Sent> onSent) {

@@ -17,7 +17,7 @@ import java.util.Map;
 /**
  * An alert as Prometheus hands it to Alertmanager: firing or resolved, and with external labels.
  *
- * @param key its {@link #identity}
+ * @param key its {@link #identity}, or the like for labels that relabeling has changed
  * @param isConfirmed see {@link AlertState#unconfirmed}
  * @param isOfLoneNode whether its rule is evaluated by a node that acts alone
  */
@@ -46,16 +46,20 @@ record SentAlert(
             }
             Map<String, String> labels = new HashMap<>(alert.labels());
             String link = alert.generatorUrl() == null ? "" : alert.generatorUrl();
+            String key = identity(alert);
             if (alert.isOfRule()) {
                 board.externalLabels().forEach(labels::putIfAbsent);
+                Map<String, String> before = new HashMap<>(labels);
                 if (!relabel(board, labels)) {
                     return;
                 }
+                key = labels.equals(before) ? key : Texts.digest("\n" + Labels.of(labels));
+
                 link = encoded.computeIfAbsent(
                         links.getOrDefault(alert.rule(), "ALERTS"), query -> link(externalUrl, query));
             }
             SentAlert sent = new SentAlert(
-                    identity(alert),
+                    key,
                     alert,
                     Labels.of(labels),
                     link,

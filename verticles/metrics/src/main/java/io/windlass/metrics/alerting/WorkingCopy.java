@@ -4,6 +4,7 @@ import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Json;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,11 @@ final class WorkingCopy {
                         .flatMap(group -> group.receipts().values().stream())
                         .filter(receipt -> receipt.at() != 0)
                         .flatMap(receipt -> receipt.firing().stream())
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toCollection(HashSet::new));
+        SentAlert.all(board, "").stream()
+                .filter(sent -> received.contains(sent.key()))
+                .toList()
+                .forEach(sent -> received.add(SentAlert.identity(sent.alert())));
         for (Change own : unlogged.values()) {
             Alert alert = own.kind() == Kind.ALERT ? board.alerts.get(own.name()) : null;
             if (alert != null && alert.isOfRule() && !received.contains(SentAlert.identity(alert))) {

@@ -23,13 +23,7 @@ final class Federation {
     static ApiAnswer answer(
             Engine engine, List<String> selectors, Map<String, String> external, long now, SampleBudget budget)
             throws IOException {
-        Map<Labels, Series> found =
-                new TreeMap<>(Comparator.comparing(Labels::metric).thenComparing(labels -> labels));
-        for (String selector : selectors) {
-            // Only a vector leaves out ended series, and only a range has the times of the samples.
-            engine.instant(selector, now, budget).series().forEach(one -> found.put(one.labels(), one));
-            engine.instant(selector + "\n[5m]", now, budget).series().forEach(one -> found.replace(one.labels(), one));
-        }
+        Map<Labels, Series> found = engine.isolated(same -> newest(same, selectors, now, budget));
         AnswerStream body = new AnswerStream(budget);
         try (Writer out = new OutputStreamWriter(body, StandardCharsets.UTF_8)) {
             for (Series one : found.values()) {
@@ -42,6 +36,17 @@ final class Federation {
         }
         List<Buffer> pieces = body.pieces().isEmpty() ? List.of(Buffer.buffer()) : body.pieces();
         return new ApiAnswer(200, "text/plain; version=0.0.4; charset=utf-8", pieces, () -> {});
+    }
+
+    private static Map<Labels, Series> newest(Engine engine, List<String> selectors, long now, SampleBudget budget) {
+        Map<Labels, Series> found =
+                new TreeMap<>(Comparator.comparing(Labels::metric).thenComparing(labels -> labels));
+        for (String selector : selectors) {
+            // Only a vector leaves out ended series, and only a range has the times of the samples.
+            engine.instant(selector, now, budget).series().forEach(one -> found.put(one.labels(), one));
+            engine.instant(selector + "\n[5m]", now, budget).series().forEach(one -> found.replace(one.labels(), one));
+        }
+        return found;
     }
 
     private static String name(Labels labels, Map<String, String> external) {

@@ -64,6 +64,12 @@ public final class Engine {
         return new Engine(source, experimental, lookbackMillis, millis);
     }
 
+    /** Runs several queries over the same scrapes. */
+    public <T> T isolated(Function<Engine, T> queries) {
+        return source.isolated(
+                samples -> queries.apply(new Engine(samples, experimental, lookbackMillis, subqueryMillis)));
+    }
+
     /**
      * Parses a query without evaluating it.
      *

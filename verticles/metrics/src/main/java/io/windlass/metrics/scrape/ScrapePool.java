@@ -114,10 +114,11 @@ public final class ScrapePool {
      * Scrapes no more.
      *
      * @param isHandedOver whether another node goes on, so that no series has ended
+     * @param successorMillis see {@link Scraper#stop}
      */
-    synchronized void stop(boolean isHandedOver) {
+    synchronized void stop(boolean isHandedOver, long successorMillis) {
         watches.clear();
-        scrapers.values().forEach(scraper -> scraper.stop(isHandedOver, 0));
+        scrapers.values().forEach(scraper -> scraper.stop(isHandedOver, successorMillis));
         shared.places().release(scrapers.size());
         scrapers.clear();
         selection = new Selection();

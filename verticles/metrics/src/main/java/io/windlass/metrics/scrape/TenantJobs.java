@@ -62,9 +62,12 @@ final class TenantJobs {
         Map<String, ScrapeJob> jobs = new TreeMap<>();
         parsed.values().forEach(one -> one.jobs().forEach(job -> jobs.put(job.name(), job)));
         followed.keySet().retainAll(jobs.keySet());
+        // A job may go on under another name.
+        long longest =
+                jobs.values().stream().mapToLong(ScrapeJob::intervalMillis).reduce(0, Math::max);
         for (String name : List.copyOf(pools.keySet())) {
             if (!jobs.containsKey(name)) {
-                pools.remove(name).stop(isHandedOver);
+                pools.remove(name).stop(isHandedOver, longest);
             }
         }
         jobs.forEach((name, job) -> {

@@ -324,7 +324,7 @@ class AlertingTest {
         for (int second = 0; second < 180; second++) {
             disk("a", second < 120 ? 0.95 : 0.5);
             watched.pass(1);
-            relay.run(watched.board(), "", watched.now());
+            watched.relay(relay);
         }
 
         vertx.close().await();

@@ -62,7 +62,7 @@ class AlertmanagerClientTest {
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             watched.pass(1);
-            relay.run(watched.board(), "", watched.now());
+            watched.relay(relay);
         }
     }
 
@@ -107,6 +107,20 @@ class AlertmanagerClientTest {
         relay = relay();
         pass(90);
         assertEquals(5, ends.size());
+    }
+
+    @Test
+    void anAlertThatIsInhibitedLaterIsRenewedAlsoByTheNextLeader() {
+        watched.config("{route: {receiver: a, routes: [{matchers: [alertname=B], receiver: b}]},"
+                + " receivers: [{name: a, alertmanager: {url: 'http://am:9093'}}, {name: b}],"
+                + " inhibit_rules: [{source_matchers: [alertname=B], target_matchers: [alertname=A]}]}");
+        watched.rules("{interval: 1s, rules: [{alert: A, expr: vector(1)}, {alert: B, expr: vector(1), for: 10s}]}");
+        pass(20);
+
+        relay = relay();
+        pass(90);
+
+        assertEquals(3, ends.size());
     }
 
     @Test

@@ -328,4 +328,24 @@ class EvaluationTest {
                             .toList());
         });
     }
+
+    @Test
+    void alertsThatRelabelingMergesAreAnnouncedOnce() {
+        Watched own = new Watched();
+        own.config("{route: {receiver: a, group_wait: 1s, group_interval: 1s},"
+                + " receivers: [{name: a, webhook_configs: [{url: 'http://hook'}]}]}");
+        ConfigFiles.changes("prometheus", "alerting: {alert_relabel_configs: [{action: labeldrop, regex: replica}]}")
+                .stream()
+                .filter(change -> !change.text().isEmpty())
+                .forEach(change -> own.put(change.kind(), change.name(), change.text()));
+        own.rules("{interval: 1s, rules: [{alert: A, expr: load > 0}]}");
+
+        for (int second = 0; second < 20; second++) {
+            own.set(second < 10 ? 1 : 0, "__name__", "load", "replica", "a");
+            own.set(second < 5 ? 0 : 1, "__name__", "load", "replica", "b");
+            own.pass(1);
+        }
+
+        assertEquals(1, own.webhooks().size());
+    }
 }

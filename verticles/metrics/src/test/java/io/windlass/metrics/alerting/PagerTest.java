@@ -154,4 +154,15 @@ class PagerTest extends DeliveryFixture {
 
         assertEquals(first.call().url(), ofPeer(11).call().url());
     }
+
+    @Test
+    void aRefusedPageTriesEachNodeBeforeItWaitsForTheInterval() {
+        post("Down", true, "a");
+        next(1).answer(403);
+
+        ofPeer(4).answer(403);
+
+        assertEquals(List.of(), pass(20));
+        next(20).answer(200);
+    }
 }

@@ -262,13 +262,22 @@ final class Watched {
         runs.stream().filter(run -> now % run.group.intervalMillis() == 0).forEach(run -> run.evaluate(now));
         tenant.mark(now);
         send();
+        commitChanges();
+        memory.count(board, List.of());
+    }
+
+    void relay(AlertmanagerClient client) {
+        client.run(board, new NotificationLog(board), "", now);
+        commitChanges();
+    }
+
+    private void commitChanges() {
         board.changes().forEach(this::commit);
         if (!board.changes().isEmpty()) {
             AlertState before = board;
             restart();
             board.keepEvaluations(before);
         }
-        memory.count(board, List.of());
     }
 
     private void commit(Change change) {
@@ -292,7 +301,7 @@ final class Watched {
                     posts.add(new Post((now - START) / 1_000, Json.read(message.body(), JsonNode.class)));
                 }
             }
-            due.note(log, Sent.DELIVERED, now, now);
+            due.note(log, Sent.DELIVERED, 1, now, now);
         }
         announcements.run(board, log.queued);
         announcements.forgetEnded(board, dispatcher.needed, now);
