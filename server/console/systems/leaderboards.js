@@ -8,7 +8,7 @@ import {
   badge, card, columns, empty, facts, figures, heading, html, id, link, nothing, number, sectionHeading, source, table,
   time,
 } from '../core/ui.js';
-import { personButton, personHit } from './people.js';
+import { mark, marked, personButton, personHit } from './people.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/forms.js').Field} Field */
 
@@ -45,7 +45,15 @@ const rules = (board) => [
     suggestions: Intl.supportedValuesOf('timeZone'), hint: 'Of the cron expression; by default UTC' },
   { name: 'grace_seconds', label: 'Grace in seconds', type: 'number', optional: true, value: board?.grace_seconds,
     hint: 'A season takes late scores for so long after its end' },
+  mark('members_are_users', 'Members are users', board?.members_are_users),
+  mark('readable_by_tokens', 'Tokens may read it', board?.readable_by_tokens),
 ];
+
+/** @param {Record<string, Json>} values */
+const withMarks = (values) => ({ ...values, members_are_users: marked(values.members_are_users),
+  readable_by_tokens: marked(values.readable_by_tokens) });
+
+const yesOrNo = (/** @type {boolean | undefined} */ flag) => ({ true: 'Yes', false: 'No' })[String(flag)];
 
 const create = () => action({
   label: 'Add leaderboard', grant: 'leaderboards:operate', style: 'primary',
@@ -55,7 +63,7 @@ const create = () => action({
       hint: '2 allows a lap time of 61.25. You cannot change it later' }],
   async run(values) {
     if (await find(`${path(values.id)}/settings`)) throw invalid('id', 'A leaderboard has this id already.');
-    await send('POST', ALL, values);
+    await send('POST', ALL, withMarks(values));
     return { message: 'The leaderboard is added.', href: address(values.id) };
   },
 });
@@ -88,7 +96,8 @@ const changes = (board, headers) => [
   action({
     label: 'Edit', grant: operate(board.id), fields: rules(board),
     run: (values) => send('PUT', `${path(board.id)}/settings`,
-      { reset: null, time_zone: null, ...board.grace_seconds && { grace_seconds: null }, ...values }, headers)
+      { reset: null, time_zone: null, ...board.grace_seconds && { grace_seconds: null }, ...withMarks(values) },
+      headers)
       .then(() => ({ message: 'The leaderboard is saved.' })),
   }),
   action({
@@ -182,6 +191,7 @@ async function detail({ name }) {
     Winner: ORDERS[board.order], Scores: OPERATORS[board.operator], 'Equal scores': TIES[board.tie],
     'New season': board.reset ? html`${id(board.reset)} in ${board.time_zone}` : 'By hand',
     Decimals: board.decimals, 'Late scores': board.grace_seconds && `For ${number(board.grace_seconds)} seconds`,
+    'Members are users': yesOrNo(board.members_are_users), 'Tokens may read it': yesOrNo(board.readable_by_tokens),
     'Next reset': board.next_reset_at && time(board.next_reset_at), Opened: time(board.opened_at),
     Partition: board.partition === 'single' ? '' : board.partition, Ranks: board.backend === 'redis' ? 'In Redis' : '',
   }))}${seasonsCard(name, seasons)}</div>`)}

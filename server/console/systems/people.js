@@ -1,11 +1,11 @@
 /** One page for a person: a user, a player or a guest. */
-import { find, save, send, url } from '../core/api.js';
+import { find, getToEdit, save, send, url } from '../core/api.js';
 import { action, filters } from '../core/forms.js';
 import { all } from '../core/list.js';
 import { go, query } from '../core/router.js';
 import { may, session } from '../core/session.js';
 import {
-  card, empty, facts, heading, html, id, link, nothing, sectionHeading, source, table, time,
+  card, empty, facts, heading, html, id, link, nothing, notice, sectionHeading, source, table, time,
 } from '../core/ui.js';
 import { STATUS, amountColumn, metadataOf, page, to } from './money/common.js';
 import { RESERVATIONS, cardOf } from './people/cards.js';
@@ -90,8 +90,26 @@ const exportAction = (user, emails) => action({
   },
 });
 
-/** @param {string} user @param {Guest[]} guests @param {boolean} isInBooks */
-const erase = (user, guests, isInBooks) => action({
+/** The other profiles with this text, such as an address. @param {string} text @returns {Promise<Json[]>} */
+async function namesakesOf(text) {
+  const found = [];
+  for (let cursor = ''; cursor !== null && found.length < SHOWN;) {
+    const page = await find('/v1/users', { search: text, cursor, limit: SHOWN });
+    found.push(...page?.users.filter((/** @type {Json} */ one) => one.user_id !== text) ?? []);
+    cursor = page?.next_cursor ?? null;
+  }
+  return found.slice(0, SHOWN);
+}
+
+/** @param {Json[]} namesakes */
+const namesakesCard = (namesakes) => card('Users whose profile has this text', table('Users', [
+  { label: 'User', cell: (row) => to('person', row.user_id) }, { label: 'Name', cell: (row) => row.name }], namesakes));
+
+/**
+ * @param {string} user @param {Guest[]} guests
+ * @param {{isInBooks: boolean, isFound: boolean, namesakes: Json[]}} known
+ */
+const erase = (user, guests, { isInBooks, isFound, namesakes }) => action({
   label: 'Erase', grant: 'users:operate', style: 'danger', fields: emailFields(user, emailsOf(guests)),
   about: `Signs ${user} out, and erases for good the profile, friendships, locations, scores, the guest in `
     + 'reservations, and the businesses that this user has added. Other businesses lose their owner. '
@@ -103,8 +121,17 @@ const erase = (user, guests, isInBooks) => action({
     for (const stay of (await Promise.all(chosen.map(guestStays))).flat()) {
       await send('POST', url`/v1/reservations/${stay.reservation_id}/erase-guest`, {});
     }
-    await send('POST', `${path(user)}/erase`, {});
+    const { changed_leaderboards: changed, skipped_leaderboards: skipped } = (
+      await send('POST', `${path(user)}/erase`, {}));
+    const others = namesakes.map((one) => one.user_id).join(', ');
+    if (!isFound && changed.length === 0) {
+      return { tone: 'warn',
+        message: `Nothing was found under the id ${user}; only revocations, if it had any, are erased.${
+        others && ` These users have it in their profile: ${others}.`}` };
+    }
     const left = [
+      ...others ? [`the users who have it in their profile (${others})`] : [],
+      ...skipped.length > 0 ? [`the leaderboards whose members are no users (${skipped.join(', ')})`] : [],
       ...emails.filter((email) => !chosen.includes(email))
         .map((email) => `any reservations of ${email} without a user`),
       ...guests.filter(({ stays }) => !stays.every(hasNoUser))
@@ -143,10 +170,14 @@ async function detail({ user }) {
     [user, profile?.metadata?.email, account?.metadata?.email, ...stays.map((stay) => stay.guest.email)]);
   const names = [profile?.name, ...scores.map(({ entry }) => entry.name), stays[0]?.guest.name];
   const cards = [...parts.map(cardOf), ...guests.map(guestCard), payments].filter(Boolean);
+  const isFound = Boolean(profile) || cards.length > 0;
+  const namesakes = !profile && (!isFound || isEmail(user)) ? await namesakesOf(user) : [];
   return html`${heading(names.find(Boolean) ?? user, {
     parents: [{ text: 'People', href: '/console/people' }],
     actions: [signOut(user), exportAction(user, emailsOf(guests)),
-      erase(user, guests, Boolean(account || payments))] })}
+      erase(user, guests, { isInBooks: Boolean(account || payments), isFound, namesakes })] })}
+  ${isFound ? nothing : notice(`Nothing was found under the id ${user}.`, 'warn')}
+  ${namesakes.length > 0 ? namesakesCard(namesakes) : nothing}
   ${card('Person', facts({
     Id: id(user), Profile: profile ? profile.name : 'none', ...metadataOf(profile?.metadata),
     'Last sign-out': access?.signed_out_at && time(access.signed_out_at), 'Requests a second': access?.rate || '',
@@ -155,9 +186,41 @@ async function detail({ user }) {
   ${source(`${path(user)}/export`, parts)}`;
 }
 
+const SETTINGS = '/v1/user-settings';
+
+/** A choice of yes, no, or nothing said. @param {string} name @param {string} label @param {boolean | null} [value] */
+export const mark = (name, label, value) => /** @type {import('../core/forms.js').Field} */ ({
+  name, label, optional: true, options: [['', 'Not set'], ['true', 'Yes'], ['false', 'No']],
+  value: String(value ?? '') });
+
+/** The member of a request for the value of a {@link mark}. @param {string} [value] */
+export const marked = (value) => (value ? value === 'true' : null);
+
+function rulesForUsers() {
+  /** @type {Record<string, string>} */
+  let headers = {};
+  return action({
+    label: 'Rules for users', grant: 'users:operate', about: 'These rules hold for the tokens and JWTs of all users.',
+    async fields() {
+      const read = await getToEdit(SETTINGS);
+      const now = read.document;
+      ({ headers } = read);
+      return [{ name: 'self_erasure', label: 'Users may erase themselves', type: 'checkbox', value: now.self_erasure },
+        { name: 'protected_metadata', label: 'Metadata that only keys write', optional: true,
+          value: now.protected_metadata.join(', ') },
+        mark('redis_members_are_users', 'The members of Redis keys are users', now.redis_members_are_users),
+        { name: 'redis_readable_by_tokens', label: 'Tokens may read Redis keys', type: 'checkbox',
+          value: now.redis_readable_by_tokens }];
+    },
+    run: (values) => send('PUT', SETTINGS, { ...values, redis_members_are_users: marked(values.redis_members_are_users),
+      protected_metadata: (values.protected_metadata ?? '').split(',').map((/** @type {string} */ one) => one.trim())
+        .filter(Boolean) }, headers).then(() => ({ message: 'The rules are saved.' })),
+  });
+}
+
 function lookUp() {
   if (query('id')) go(page.person(query('id')), true);
-  return html`${sectionHeading(people)}${card('', html`
+  return html`${sectionHeading(people, rulesForUsers())}${card('', html`
     ${filters([{ name: 'id', label: 'Id of a user or player, or a guest\'s email' }], 'Show')}
     <p class="quiet">To find a person by name, use the search at the top.</p>`)}`;
 }

@@ -64,7 +64,11 @@ const changes = (business, /** @type {Record<string, string>} */ headers) => [
       const others = business.categories?.filter((/** @type {string} */ one) => one !== business.category);
       const categories = values.category === business.category ? business.categories : others;
       const kept = { metadata: business.metadata, categories: categories?.length ? categories : undefined };
-      return saved(await send('PUT', path(business.business_id), { ...kept, ...values }, headers));
+      // A field drops line breaks and outer spaces, so one that shows the stored text has not been changed.
+      const untouched = Object.entries(business).filter(([name, stored]) => (
+        typeof stored === 'string' && stored.replace(/[\r\n]/g, '').trim() === values[name]));
+      return saved(await send('PUT', path(business.business_id),
+        { ...kept, ...values, ...Object.fromEntries(untouched) }, headers));
     },
   }),
   action({

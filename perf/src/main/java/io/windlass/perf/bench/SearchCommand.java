@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.base.geo.Coordinates;
 import io.windlass.perf.bench.load.BenchException;
+import io.windlass.perf.bench.load.BusyConnections;
 import io.windlass.perf.bench.load.DensePlaces;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.OwnRedis;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.function.DoubleSupplier;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,12 +25,13 @@ import picocli.CommandLine.Option;
         description = {
             "Finds the nearest 100 points in circles around dense places, and how many there are:",
             "over HTTP in both indexes of a node, and with GEOSEARCH over the port of a Redis.",
-            "Figures are the CPU time of each server for a search. Fails if a distance differs."
+            "Figures are the CPU time of each server for a search, with 64 connections. Fails if a distance differs."
         },
         mixinStandardHelpOptions = true)
 final class SearchCommand implements Runnable {
     private static final int NEAREST = 100;
     private static final int BATCH = 1_000;
+    private static final int CONNECTIONS = 64;
     private static final double MICROS = 1e6;
 
     /** Redis rounds coordinates to 0.6 m at most, and the node distances to 0.1 m. */
@@ -121,22 +123,36 @@ final class SearchCommand implements Runnable {
 
     /** Redis gets fewer searches, since it needs up to half a second for one. */
     private void measure(String name, int radius, Subject node, OwnRedis redis, int ofRedis) {
-        double theirs = micros(redis::cpuSeconds, ofRedis, () -> ask(redis, anywhere(), radius));
+        double theirs;
+        try (BusyConnections connections = new BusyConnections(redis.port(), CONNECTIONS, false)) {
+            theirs = micros(
+                    redis::cpuSeconds,
+                    connections,
+                    ofRedis,
+                    () -> String.join(" ", geoSearch(anywhere(), radius)) + "\r\n");
+        }
         figures.number("redis_" + name + "_us", theirs);
         for (String index : INDEXES) {
-            Runnable search = () -> search(node, index, anywhere(), radius);
-            double own = micros(() -> node.cpuSeconds().orElseThrow(), searches, search);
-            figures.number(index + "_" + name + "_us", own);
-            if (index.equals(INDEXES.get(0))) {
-                figures.number("ratio_" + name, theirs / own);
+            try (BusyConnections connections =
+                    new BusyConnections(node.address().port(), CONNECTIONS, true)) {
+                double own = micros(
+                        () -> node.cpuSeconds().orElseThrow(),
+                        connections,
+                        searches,
+                        () -> "GET " + target(index, anywhere(), radius) + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                figures.number(index + "_" + name + "_us", own);
+                if (index.equals(INDEXES.get(0))) {
+                    figures.number("ratio_" + name, theirs / own);
+                }
             }
         }
     }
 
-    /** The CPU time of a server for one search; the next is sent when one is answered. */
-    private static double micros(DoubleSupplier cpuSeconds, int count, Runnable search) {
+    /** The CPU time of a server for one search. */
+    private static double micros(
+            DoubleSupplier cpuSeconds, BusyConnections connections, int count, Supplier<String> search) {
         double before = cpuSeconds.getAsDouble();
-        IntStream.range(0, count).forEach(i -> search.run());
+        connections.exchange(count, search);
         return (cpuSeconds.getAsDouble() - before) * MICROS / count;
     }
 
@@ -158,7 +174,14 @@ final class SearchCommand implements Runnable {
 
     /** The distances of the nearest points. */
     private static List<Double> ask(OwnRedis redis, Coordinates centre, int radius) {
-        List<String> search = List.of(
+        return ((List<?>) redis.ask(geoSearch(centre, radius)))
+                .stream()
+                        .map(one -> Double.valueOf((String) ((List<?>) one).get(1)))
+                        .toList();
+    }
+
+    private static List<String> geoSearch(Coordinates centre, int radius) {
+        return List.of(
                 "GEOSEARCH",
                 "g",
                 "FROMLONLAT",
@@ -171,21 +194,21 @@ final class SearchCommand implements Runnable {
                 "COUNT",
                 Integer.toString(NEAREST),
                 "WITHDIST");
-        return ((List<?>) redis.ask(search))
-                .stream()
-                        .map(one -> Double.valueOf((String) ((List<?>) one).get(1)))
-                        .toList();
     }
 
-    private static String search(Subject node, String index, Coordinates centre, int radius) {
-        String answer = node.get(String.format(
+    private static String target(String index, Coordinates centre, int radius) {
+        return String.format(
                 Locale.ROOT,
                 "/v1/search/nearby?latitude=%.7f&longitude=%.7f&radius=%d" + "&limit=%d&index=%s",
                 centre.latitude(),
                 centre.longitude(),
                 radius,
                 NEAREST,
-                index));
+                index);
+    }
+
+    private static String search(Subject node, String index, Coordinates centre, int radius) {
+        String answer = node.get(target(index, centre, radius));
         if (!answer.startsWith("{\"total\":")) {
             throw new BenchException("the node answers " + answer);
         }

@@ -7,7 +7,7 @@ import io.windlass.features.keys.KeysFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.endpoint.UserTable;
+import io.windlass.kernel.record.UserTable;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.ByteArrayInputStream;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +91,76 @@ class FinalFilesTest {
         awaitFile();
         assertNotEquals(before, file());
         assertEquals("1\tu699\t699\t0", lines().get(1));
+    }
+
+    @Test
+    void manyErasuresShareARewriteAndLeaveNoTraceInTheFiles() throws IOException {
+        endSeason();
+        archiveTheSeason();
+        machine.notes().clear();
+
+        for (int user = 691; user <= MEMBERS; user++) {
+            machine.call("DELETE /v1/users/{user_id}/scores", "user_id", "u" + user);
+            pass(3);
+        }
+        assertEquals(
+                1,
+                machine.notes().stream()
+                        .filter(note -> note.matches("wrote.*/final/.*"))
+                        .count(),
+                "" + machine.notes());
+        for (int step = 0; step < 8; step++) {
+            pass(40);
+        }
+
+        assertEquals("1\tu690\t690\t0", lines().get(1));
+        assertEquals(
+                List.of(true, false, false),
+                Stream.of("u690", "u691", "u700").map(archives()::contains).toList());
+        restart();
+        assertTrue(JsonText.of(machine.call("GET " + BOARD, "id", "chess", "season", "1", "limit", "1")
+                        .answer())
+                .contains("u690"));
+    }
+
+    @Test
+    void theFilesOfASeasonGoWithIt() throws IOException {
+        endSeason();
+        archiveTheSeason();
+        machine.call("DELETE /v1/users/{user_id}/scores", "user_id", "u1");
+        pass(3);
+        assertTrue(archives().contains("u690"));
+        String file = file();
+
+        machine.call("DELETE " + BOARD + "/seasons/{season}", "id", "chess", "season", "1");
+        for (int step = 0; step < 16; step++) {
+            pass(40);
+        }
+
+        assertFalse(disk.list(DIRECTORY).contains(file.substring(DIRECTORY.length() + 1)));
+        assertFalse(archives().contains("u690"));
+    }
+
+    private void archiveTheSeason() {
+        machine.call("PUT " + BOARD + "/settings", "id", "chess", "reset", FieldType.NULL);
+        for (int step = 0; step < 8; step++) {
+            pass(15);
+        }
+    }
+
+    private void pass(int seconds) {
+        machine.submitDue();
+        long end = machine.time().monotonicNanos() + seconds * 1_000_000_000L;
+        machine.time().until(() -> machine.time().monotonicNanos() >= end);
+    }
+
+    /** The bytes of all sealed files. */
+    private String archives() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (String name : disk.list("partitions/1/archive")) {
+            all.append(new String(disk.content("partitions/1/archive/" + name).bytes(), StandardCharsets.ISO_8859_1));
+        }
+        return all.toString();
     }
 
     @Test

@@ -65,6 +65,10 @@ public final class OwnRedis implements AutoCloseable {
         }
     }
 
+    public int port() {
+        return socket.getPort();
+    }
+
     /** CPU time it has used, in seconds. */
     public double cpuSeconds() {
         return Processes.cpuSeconds(process.pid());
@@ -93,7 +97,7 @@ public final class OwnRedis implements AutoCloseable {
     }
 
     private Object read() throws IOException {
-        String line = line();
+        String line = line(in);
         String rest = line.substring(1);
         return switch (line.charAt(0)) {
             case ':' -> Long.valueOf(rest);
@@ -105,7 +109,7 @@ public final class OwnRedis implements AutoCloseable {
 
     private String text(int bytes) throws IOException {
         String text = new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
-        line();
+        line(in);
         return text;
     }
 
@@ -117,7 +121,7 @@ public final class OwnRedis implements AutoCloseable {
         return items;
     }
 
-    private String line() throws IOException {
+    static String line(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c != '\n'; c = in.read()) {
             if (c < 0) {

@@ -2,6 +2,7 @@ package io.windlass.server.imports.places;
 
 import io.vertx.core.json.JsonObject;
 import io.windlass.base.csv.CsvFile;
+import io.windlass.features.places.PlacesFeature;
 import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.progress.FirstLines;
@@ -39,6 +40,7 @@ public final class BusinessImport {
     private long taken;
     private long replaced;
     private long atZeroZero;
+    private long hoursNotUnderstood;
     private final FirstLines refusals;
     private long skipped;
     private final FirstLines notes;
@@ -102,6 +104,10 @@ public final class BusinessImport {
         if (atZeroZero > 0) {
             err.println("warning: " + atZeroZero + " businesses are at 0,0 in the Atlantic: check their coordinates");
         }
+        if (hoursNotUnderstood > 0) {
+            err.println("warning: " + hoursNotUnderstood
+                    + " businesses have opening hours that are not understood: no search finds them open");
+        }
         out.accept(
                 JsonObject.of(
                         "taken",
@@ -117,7 +123,9 @@ public final class BusinessImport {
                         "left_out",
                         leftOut,
                         "not_imported",
-                        unread),
+                        unread,
+                        "hours_not_understood",
+                        hoursNotUnderstood),
                 taken
                         + (node.isPresent() ? " businesses taken, " : " businesses would be taken, ")
                         + refused
@@ -192,6 +200,13 @@ public final class BusinessImport {
         if (item.isAtZeroZero()) {
             atZeroZero++;
             notes.add(item.where() + ": the coordinates are 0,0");
+        }
+        JsonObject business = item.business();
+        if (business.getValue("hours") instanceof String hours
+                && !PlacesFeature.understandsHours(
+                        hours, business.getDouble("latitude"), business.getDouble("longitude"))) {
+            hoursNotUnderstood++;
+            notes.add(item.where() + ": the opening hours are not understood");
         }
         item.entry().unread().forEach(column -> unread.merge(column, 1L, Long::sum));
         item.leftOut().forEach((member, reason) -> {

@@ -104,6 +104,14 @@ class BusinessImportTest {
     }
 
     @Test
+    void hoursThatAreNotUnderstoodAreCounted() throws IOException {
+        VerbRun run = dryRun("name,lat,lon,hours\na,1,1,24/7\nb,1,2,ask at the door\nc,1,3,")
+                .done();
+
+        has(run.errors(), "warning: 1 businesses have opening hours that are not understood");
+    }
+
+    @Test
     void aMapOverridesTheUsualNames() throws IOException {
         String table = "id,Firma,x,y,WLAN\n7,a,1,2,ja";
         VerbRun run = dryRun(

@@ -3,6 +3,7 @@ package io.windlass.server.it.console;
 import static io.windlass.server.it.harness.ConsoleUser.DESKTOP;
 import static io.windlass.server.it.harness.ConsoleUser.PHONE;
 
+import io.vertx.core.json.JsonObject;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.ConsoleUser;
 import io.windlass.server.it.harness.Launch;
@@ -99,6 +100,18 @@ class AppsConsoleIT {
         user.browser().await("document.querySelector('.leaflet-tooltip')?.innerText[0] === '<'");
         user.findsNoFault("business");
         api.get("/v1/businesses/sample-cafe").has("/name", MARKUP).has("/category", "cafe");
+        String lines = "Mo 09:00-12:00;\nTu 09:00-12:00";
+        api.put(
+                        "/v1/businesses/sample-cafe",
+                        JsonObject.of("name", "Café", "latitude", 1, "longitude", 1, "hours", lines)
+                                .encode())
+                .expect(200);
+        user.opens("/console/places/sample-cafe", width)
+                .clicks("Edit")
+                .fills("Phone", "+43 1")
+                .clicks("Edit")
+                .sees("+43 1");
+        api.get("/v1/businesses/sample-cafe").has("/hours", lines);
         removeSamples();
     }
 

@@ -110,6 +110,18 @@ class OperatorConsoleIT {
     }
 
     @Test
+    void anErasureOfNobodySaysSoAndNamesTheUsersWithThatText() {
+        put("/v1/users/u77", "{'name':'Dagny'}");
+
+        opens("/console/people/Dagny")
+                .sees("Nothing was found under the id Dagny.")
+                .sees("u77");
+        confirms("Erase").sees("if it had any, are erased. These users have it in their profile: u77.");
+
+        api.get("/v1/users/u77").expect(200);
+    }
+
+    @Test
     void aPlayerWithoutAProfileHasAPageAndAnExportOfAllPages() {
         post("/v1/leaderboards/chess/scores", "{'user':'steam:7','name':'Rook','delta':5}");
         for (int i = 100; i <= 200; i++) {

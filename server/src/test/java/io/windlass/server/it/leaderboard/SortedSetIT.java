@@ -14,7 +14,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,52 @@ class SortedSetIT {
                 again.client().get("/v1/leaderboards/b").has("/total", Integer.toString(members));
             }
         } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aPoolOfConnectionsToThreeNodesGetsTheAnswersOfRedis() throws Exception {
+        String peers = "peers.nodes=1=127.0.0.1:%s,2=127.0.0.1:%s,3=127.0.0.1:%s"
+                .formatted(Launch.freePort(), Launch.freePort(), Launch.freePort());
+        List<Integer> ports = List.of(Launch.freePort(), Launch.freePort(), Launch.freePort());
+        IntFunction<Launch> launch = i -> Launch.on(directory.resolve("node-" + i))
+                .with("node.id=" + (i + 1))
+                .with(peers)
+                .with("resp.port=" + ports.get(i));
+        int redisPort = Launch.freePort();
+        Process server = Redis.server(directory.resolve("redis"), redisPort);
+        List<Redis> pool = new ArrayList<>();
+        try (RunningServer first = launch.apply(0).start();
+                RunningServer second = launch.apply(1).start();
+                RunningServer third = launch.apply(2).start();
+                Redis redis = new Redis(redisPort)) {
+            List.of(first, second, third).forEach(RunningServer::awaitReady);
+            for (int i = 0; i < 2 * ports.size(); i++) {
+                pool.add(new Redis(ports.get(i % ports.size())));
+            }
+            Random random = new Random(7);
+            SortedSetPlay play = new SortedSetPlay(7);
+            compare(play.beginning(), redis, pool.get(0));
+            for (int round = 0; round < COMMANDS / 20; round++) {
+                List<String> changes = play.changes(1 + random.nextInt(5));
+                compare(changes, redis, pool.get(random.nextInt(pool.size())));
+                String last = changes.get(changes.size() - 1);
+                List<String> questions = new ArrayList<>(play.questions(2));
+                questions.add(0, "ZSCORE b " + last.substring(last.lastIndexOf(' ') + 1));
+                compare(questions, redis, pool.get(random.nextInt(pool.size())));
+            }
+            // when a node is left alone, only a client that has opted out gets answers
+            assertEquals("+OK", pool.get(0).send("READONLY"));
+            String members = pool.get(3).send("ZCARD b");
+            List.of(second, third).forEach(RunningServer::close);
+            assertEquals(members, pool.get(0).send("ZCARD b"));
+            assertEquals("+OK", pool.get(0).send("READWRITE"));
+            Await.until(() -> pool.get(0).send("ZCARD b").startsWith("-"));
+        } finally {
+            for (Redis connection : pool) {
+                connection.close();
+            }
             server.destroyForcibly().waitFor();
         }
     }

@@ -91,11 +91,13 @@ final class DrawnValues {
         return line.to(target);
     }
 
-    /** Whether the place of an item in a list of the answer is drawn, or decided by a race. */
+    /** Whether the place of an item in a list of the answer is drawn, undefined, or decided by a race. */
     boolean mayMove(Line line, String list, JsonNode item) {
         return line.isRead()
                 && list.matches("/body(/\\w+)?")
-                && (SORTED_BY_DRAWN_IDS.contains(line.path()) || isRacing(line, item));
+                && (SORTED_BY_DRAWN_IDS.contains(line.path())
+                        || line.path().equals("/v1/players")
+                        || isRacing(line, item));
     }
 
     /** Partitions post the items of a batch and the legs of a group side by side. */

@@ -2,7 +2,7 @@ package io.windlass.edge.access;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.endpoint.UserTable;
+import io.windlass.kernel.record.UserTable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;

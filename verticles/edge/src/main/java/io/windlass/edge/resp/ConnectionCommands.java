@@ -5,6 +5,7 @@ import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.RefusedCredentials;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,8 +15,19 @@ import java.util.Set;
  */
 final class ConnectionCommands {
     /** The connection-level commands that can be queued in a transaction. */
-    static final Set<String> NAMES =
-            Set.of("AUTH", "CLIENT", "COMMAND", "CONFIG", "ECHO", "HELLO", "INFO", "PING", "SELECT", "UNWATCH");
+    static final Set<String> NAMES = Set.of(
+            "AUTH",
+            "CLIENT",
+            "COMMAND",
+            "CONFIG",
+            "ECHO",
+            "HELLO",
+            "INFO",
+            "PING",
+            "READONLY",
+            "READWRITE",
+            "SELECT",
+            "UNWATCH");
 
     private final Callers callers;
     private final ServerCommands server;
@@ -24,6 +36,7 @@ final class ConnectionCommands {
     private Caller caller;
     private int version = RespWriter.RESP2;
     private boolean hasQuit;
+    private boolean acceptsStaleReads;
 
     /** Starts unauthenticated, with RESP2; {@code address} is the client's. */
     ConnectionCommands(Callers callers, ServerCommands server, String address) {
@@ -41,6 +54,11 @@ final class ConnectionCommands {
     /** Whether the connection must close, as after {@code QUIT} or when its key has ended. */
     boolean hasQuit() {
         return hasQuit || !caller.isValid();
+    }
+
+    /** Whether the client has sent {@code READONLY}, so that its reads may lack the newest writes of others. */
+    boolean acceptsStaleReads() {
+        return acceptsStaleReads;
     }
 
     /** The version that replies are written in. */
@@ -77,6 +95,7 @@ final class ConnectionCommands {
             case "PING" -> ping(arguments, writer);
             case "ECHO" -> echo(arguments, writer);
             case "SELECT" -> select(arguments, writer);
+            case "READONLY", "READWRITE" -> chooseReads(name, arguments, writer);
             case "CLIENT" -> client.answer(arguments, writer);
             case "COMMAND" -> server.command(arguments, writer);
             case "CONFIG" -> server.config(arguments, writer);
@@ -88,8 +107,18 @@ final class ConnectionCommands {
     private void reset(RespWriter writer) {
         caller = callers.stranger();
         version = RespWriter.RESP2;
+        acceptsStaleReads = false;
         client.reset();
         writer.simple("RESET");
+    }
+
+    private void chooseReads(String name, List<String> arguments, RespWriter writer) {
+        if (arguments.isEmpty()) {
+            acceptsStaleReads = name.equals("READONLY");
+            writer.simple("OK");
+        } else {
+            writer.error(RespErrors.wrongCount(name.toLowerCase(Locale.ROOT)));
+        }
     }
 
     private static void ping(List<String> arguments, RespWriter writer) {

@@ -328,8 +328,10 @@ final class RespSession implements RespParser.Receiver {
         }
     }
 
-    /** The freshness that gives this client read-your-writes consistency. */
+    /** A read sees all acknowledged writes, since clients use pools of connections; after {@code READONLY} its own. */
     private Freshness freshness() {
-        return new Freshness(Freshness.Consistency.SESSION, List.copyOf(seen.values()));
+        return ownCommands.acceptsStaleReads()
+                ? new Freshness(Freshness.Consistency.SESSION, List.copyOf(seen.values()))
+                : Freshness.NEWEST;
     }
 }

@@ -4,7 +4,6 @@ import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
-import io.windlass.features.friends.state.Postponement;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
@@ -34,14 +33,23 @@ final class Expiry {
         }
     }
 
-    /** The requesting user has begun a {@link Postponement}, or the request has ended one. */
+    /** The author of an expiry has changed. */
+    @Message(value = 0x04A6, format = 6)
+    record ExpiryAuthorsSet(Share cause, Expiries.OfKey ofKey) implements FriendsEvent {
+        @Override
+        public void evolve(Friends state, Moment moment) {
+            state.expiriesOfKeys.put(ofKey);
+        }
+    }
+
+    /** Only format 5 has logged it, when a user moved the end of a temporary friendship. */
     @Message(value = 0x04A2, format = 5)
     record PostponementSet(Share cause, boolean isPostponed) implements FriendsEvent {
         @Override
         public void evolve(Friends state, Moment moment) {
             Befriend wish = cause.wish();
             if (isPostponed) {
-                state.postponements.put(new Postponement(wish.pair(), wish.isByFirst()));
+                state.postponements.put(new Expiries.Postponed(wish.pair(), wish.isByFirst()));
             } else {
                 state.postponements.remove(wish.pair());
             }

@@ -6,6 +6,7 @@ import io.windlass.kernel.record.RecordCommand;
 /** The commands of users and friendships. Numbers 0x0401 to 0x047F, never reused. */
 sealed interface FriendsCommand extends RecordCommand<Friends>
         permits PutUser,
+                PutUser.PutOwnProfile,
                 Befriend,
                 Share,
                 Relate,

@@ -37,7 +37,7 @@ final class FriendsEndpoints {
                     .submits(
                             UserProfile.class,
                             UserProfile.class,
-                            (profile, request) -> Read.good(new PutUser(profile)),
+                            (profile, request) -> Read.good(PutUser.of(profile, request)),
                             Answer.Success.DONE,
                             Answer.Success.CREATED)),
             ListUsers.ENDPOINT,
@@ -76,8 +76,7 @@ final class FriendsEndpoints {
                             UserId.class,
                             RecordEndpoint.result(UserDeletion.Deleted.class),
                             Answer.Success.DONE,
-                            (user, request) ->
-                                    Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH), request)))),
+                            (user, request) -> UserDeletion.of(user, request))),
             RecordEndpoint.get(412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
                     .asks(FindFriend.class, FriendDocument.class));
 

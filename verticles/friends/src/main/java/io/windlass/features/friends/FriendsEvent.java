@@ -7,6 +7,7 @@ import io.windlass.kernel.record.RecordEvent;
 /** The events of users and friendships. Numbers 0x0481 to 0x04FF, never reused. */
 sealed interface FriendsEvent extends RecordEvent<Friends>
         permits UserPut,
+                PutUser.OwnProfilePut,
                 Befriended,
                 Invited,
                 Relate.LinkSet,
@@ -21,6 +22,7 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
                 Expiry.OwnExpirySet,
                 Expiry.PostponementSet,
                 Expiry.ExpiriesCopied,
+                Expiry.ExpiryAuthorsSet,
                 Expiry.SharingExpired,
                 UserDeletion.UserDeleted,
                 UserDeletion.DeletionForgotten {

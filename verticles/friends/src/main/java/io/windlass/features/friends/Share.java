@@ -3,7 +3,6 @@ package io.windlass.features.friends;
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
-import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A {@link Befriend} that changes only the requesting user's side. An end user speaks for one side
+ * A {@link Befriend} with the expiries of both sides. An end user speaks for one side
  * alone, and never shows the friend more, or for longer, than the friend has agreed to.
  *
  * @param keepsEnd whether the request has no expiry, so that the user keeps the present one
@@ -33,7 +32,8 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Outcome<Friends> plain = until(endNanos(state)).decide(state, moment);
         boolean isNew = known(state).isEmpty();
-        if (!(plain instanceof Outcome.Logged<Friends>) && (isNew || (keepsSides(state) && !endsPostponement(state)))) {
+        if (!(plain instanceof Outcome.Logged<Friends>)
+                && (isNew || (keepsSides(state) && ofKey(state).equals(storedOfKey(state))))) {
             return plain;
         }
         return isNew && !isByKey
@@ -41,17 +41,18 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
                 : logged(state, isNew, moment);
     }
 
-    /** Logs the terms, and from format 5 on the beginning or end of a postponement. */
     Outcome.Logged<Friends> logged(Friends state, boolean isNew, Moment moment) {
-        Outcome.Logged<Friends> terms = terms(state, isNew, moment);
-        if (endsPostponement(state)) {
-            return terms.preferablyWith(new Expiry.PostponementSet(this, false));
-        }
-        return postponed(state).isPresent() ? terms.preferablyWith(new Expiry.PostponementSet(this, true)) : terms;
+        Outcome.Logged<Friends> change = change(state, isNew, moment);
+        return ofKey(state).equals(storedOfKey(state))
+                ? change
+                : new Outcome.Logged<>(
+                        change.behind(new Expiry.ExpiryAuthorsSet(this, ofKey(state)))
+                                .events(),
+                        change.events());
     }
 
     /** Up to format 4, every friendship ends with the later expiry of its users. */
-    private Outcome.Logged<Friends> terms(Friends state, boolean isNew, Moment moment) {
+    private Outcome.Logged<Friends> change(Friends state, boolean isNew, Moment moment) {
         Precision shown = wish.shown(state, moment);
         long endNanos = endNanos(state);
         long olderEndNanos = keepsSides(state) ? endNanos : sides(state).last().orElseThrow();
@@ -83,53 +84,54 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
         }
         boolean isFirst = wish.isByFirst();
         Expiries.Sides after = before.with(isFirst, Optional.of(wish.endNanos()));
-        if (overrulesPostponement(state)) {
-            return after.with(!isFirst, Optional.empty());
-        }
-        // In a temporary friendship, the friend has agreed to its end, and to no later time.
-        return postponed(state)
-                .filter(one -> one.shown(!isFirst) != Precision.OFF)
-                .map(one -> after.with(!isFirst, Optional.of(one.endNanos())))
-                .orElse(after);
+
+        return isByKey && known(state).isPresent() ? after.with(!isFirst, friendsExpiry(state, before)) : after;
     }
 
-    /** Only a key that joins two strangers makes a temporary friendship, and only a key shortens one. */
-    private long endNanos(Friends state) {
-        if (known(state).isEmpty()) {
-            return isByKey ? wish.endNanos() : Long.MAX_VALUE;
+    /** A key's expiry holds for the friend too. It postpones none that the friend has chosen. */
+    private Optional<Long> friendsExpiry(Friends state, Expiries.Sides before) {
+        Optional<Long> own = before.own(!wish.isByFirst());
+        long end = known(state).orElseThrow().endNanos();
+        if (end != Long.MAX_VALUE) {
+            return own.filter(nanos -> nanos != end);
         }
-        long before = known(state).orElseThrow().endNanos();
-        if (keepsEnd || (before == Long.MAX_VALUE && !overrulesPostponement(state))) {
+        return friendsChoice(state).or(() -> Optional.of(wish.endNanos()).filter(nanos -> nanos != Long.MAX_VALUE));
+    }
+
+    /** The expiry that the friend has chosen, unless it is later than that of this request. */
+    private Optional<Long> friendsChoice(Friends state) {
+        return state.sides(wish.pair())
+                .own(!wish.isByFirst())
+                .filter(nanos -> nanos <= wish.endNanos()
+                        && nanos != Long.MAX_VALUE
+                        && !storedOfKey(state).has(!wish.isByFirst()));
+    }
+
+    private Expiries.OfKey storedOfKey(Friends state) {
+        return state.expiriesOfKeys.find(wish.pair()).orElse(new Expiries.OfKey(wish.pair(), false, false));
+    }
+
+    private Expiries.OfKey ofKey(Friends state) {
+        Expiries.OfKey before = storedOfKey(state);
+        if (keepsEnd
+                || known(state).filter(one -> one.endNanos() == Long.MAX_VALUE).isEmpty()) {
             return before;
         }
-        return isByKey ? sides(state).last().orElseThrow() : Math.max(before, wish.endNanos());
+        boolean isSet = isByKey && wish.endNanos() != Long.MAX_VALUE;
+        Expiries.OfKey after = before.with(wish.isByFirst(), isSet);
+        return isByKey
+                ? after.with(!wish.isByFirst(), isSet && friendsChoice(state).isEmpty())
+                : after;
+    }
+
+    /** Only a key that joins two strangers makes a temporary friendship, and only a key moves its end. */
+    private long endNanos(Friends state) {
+        long before = known(state).map(Friendship::endNanos).orElse(Long.MAX_VALUE);
+        boolean moves = isByKey && (known(state).isEmpty() || (!keepsEnd && before != Long.MAX_VALUE));
+        return moves ? wish.endNanos() : before;
     }
 
     private Befriend until(long endNanos) {
         return new Befriend(wish.pair(), wish.isByFirst(), wish.precision(), endNanos);
-    }
-
-    /** The friendship, if a user postpones its end and the friend has no expiry. */
-    private Optional<Friendship> postponed(Friends state) {
-        return known(state)
-                .filter(one -> !keepsEnd && !isByKey && wish.endNanos() > one.endNanos())
-                .filter(one -> one.link() == Link.FRIENDS)
-                .filter(one -> state.sides(wish.pair()).own(!wish.isByFirst()).isEmpty());
-    }
-
-    /** A postponement ends when a key overrules it, or the other user gets an expiry of their own. */
-    private boolean endsPostponement(Friends state) {
-        return !keepsEnd && (overrulesPostponement(state) || isPostponedBy(state, !wish.isByFirst()));
-    }
-
-    private boolean overrulesPostponement(Friends state) {
-        return isByKey && isPostponedBy(state, wish.isByFirst());
-    }
-
-    private boolean isPostponedBy(Friends state, boolean isFirst) {
-        return state.postponements
-                .find(wish.pair())
-                .filter(one -> one.isByFirst() == isFirst)
-                .isPresent();
     }
 }

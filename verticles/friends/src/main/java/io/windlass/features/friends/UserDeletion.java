@@ -11,11 +11,13 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
@@ -38,6 +40,12 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
     record Deleted(
             @Property(value = "The deleted user.", example = "u1")
             String userId) implements RecordDocument {}
+
+    static Read<Plan<Friends>> of(UserId user, Request request) {
+        return UserSettings.refusalToErase(request)
+                .<Read<Plan<Friends>>>map(Read.Bad::new)
+                .orElseGet(() -> Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH), request)));
+    }
 
     @Override
     public Step<Friends, Answer> begin(int partitions) {

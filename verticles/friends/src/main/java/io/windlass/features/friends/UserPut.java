@@ -4,6 +4,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 
 /**
  * A user's profile was stored.
@@ -14,7 +15,7 @@ import io.windlass.kernel.rule.Moment;
 record UserPut(PutUser cause, boolean isNew) implements FriendsEvent {
     @Override
     public void evolve(Friends state, Moment moment) {
-        state.put(cause.user());
+        state.put(cause.user(), List.of());
     }
 
     @Override

@@ -56,9 +56,9 @@ class ConsentTest {
 
         share(true, Optional.empty(), Optional.of(END + 1));
 
-        assertEquals(List.of(END + 1, END), shownUntil());
+        assertEquals(List.of(END, END), shownUntil());
         share(false, Optional.empty(), Optional.of(END - 1));
-        assertEquals(List.of(END + 1, END - 1), shownUntil());
+        assertEquals(List.of(END, END - 1), shownUntil());
     }
 
     @Test

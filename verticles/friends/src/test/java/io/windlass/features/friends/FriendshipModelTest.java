@@ -31,7 +31,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application changes the friendships of users in three partitions, against a model. */
 class FriendshipModelTest {
@@ -181,7 +180,7 @@ class FriendshipModelTest {
 
     @ParameterizedTest
     @CsvSource({"ann, ben, 9, exact", "ben, ann, 9, off", "ann, ben, , off", "ben, ann, , exact"})
-    void aKeyShortensATemporaryFriendshipThatAUserHasPostponed(
+    void aKeyShortensATemporaryFriendshipWhateverAUserHasChosen(
             String courier, String customer, Integer hours, String precision) {
         setExpiry("PUT" + FRIEND, courier, customer, 5);
         group.call("PUT" + FRIEND, "user_id", customer, "friend_id", courier, "precision", precision);
@@ -204,22 +203,26 @@ class FriendshipModelTest {
         checkState("ben", "ann", "none");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aPostponementEndsWithItsFriendshipOrTheFriendsOwnChoice(boolean isRenewed) {
-        setExpiry("PUT" + FRIEND, "ann", "ben", 5);
-        setExpiry("POST" + FRIEND + "/share", "ann", "ben", null);
-        if (isRenewed) {
-            group.call("DELETE" + FRIEND, "user_id", "ann", "friend_id", "ben");
-            group.call("PUT" + FRIEND, "user_id", "ann", "friend_id", "ben");
-        } else {
-            setExpiry("POST" + FRIEND + "/share", "ben", "ann", 5);
-        }
-
+    @Test
+    void aUserCannotPostponeTheEndOfATemporaryFriendship() {
         setExpiry("PUT" + FRIEND, "ann", "ben", 1);
+        setExpiry("POST" + FRIEND + "/share", "ann", "ben", null);
 
         passTwoHours();
+        checkState("ben", "ann", "none");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, '', off", "POST, /share, exact"})
+    void theExpiryOfAKeysPutHidesBothLastingFriendsAndThatOfShareOne(String method, String verb, String other) {
+        group.call("PUT" + FRIEND, "user_id", "ann", "friend_id", "ben");
+        setExpiry(method + FRIEND + verb, "ann", "ben", 1);
+
+        passTwoHours();
+        passTwoHours();
         checkState("ben", "ann", "friends");
+        assertEquals("off null", members(group.call("GET" + FRIEND, "user_id", "ann", "friend_id", "ben")));
+        assertEquals(other + " null", members(group.call("GET" + FRIEND, "user_id", "ben", "friend_id", "ann")));
     }
 
     @Test
@@ -323,11 +326,14 @@ class FriendshipModelTest {
         if (random.nextBoolean()) {
             int hours = random.nextInt(4);
             long end = hours == 0 ? NEVER : now + hours * HOUR - HOUR / 2;
-            if (isNew || (ends.get(both) != NEVER && !side.end().equals(Optional.of(end)))) {
-                ends.put(
-                        both,
-                        Math.max(end, sides.get(List.of(friend, user)).end().orElse(end)));
+            Side other = sides.get(List.of(friend, user));
+            Optional<Long> chosen = other.end().filter(nanos -> !nanos.equals(ends.get(both)));
+            if (isNew || ends.get(both) != NEVER) {
+                ends.put(both, end);
+            } else {
+                chosen = Optional.of(end).filter(nanos -> nanos != NEVER);
             }
+            sides.put(List.of(friend, user), new Side(other.precision(), chosen));
             side = new Side(side.precision(), Optional.of(end));
             fields.addAll(List.of("expires_at", hours == 0 ? FieldType.NULL : Timestamps.format(end)));
         }
@@ -341,7 +347,7 @@ class FriendshipModelTest {
     }
 
     private long end(String user, String friend) {
-        return sides.get(List.of(user, friend)).end().orElse(ends.get(Set.of(user, friend)));
+        return Math.min(sides.get(List.of(user, friend)).end().orElse(NEVER), ends.get(Set.of(user, friend)));
     }
 
     private String expected(String user, String friend) {

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record Cell(long geohash, int bits) {
     /** The whole map. */
-    static final Cell MAP = new Cell(0, 0);
+    public static final Cell MAP = new Cell(0, 0);
 
     /** The geohash's text, with as many characters as all places in the cell share. */
     public String text() {
@@ -42,7 +42,7 @@ public record Cell(long geohash, int bits) {
     }
 
     /** The subcells whose prefix is {@code moreBits} longer, in geohash order. */
-    List<Cell> parts(int moreBits) {
+    public List<Cell> parts(int moreBits) {
         List<Cell> parts = new ArrayList<>(1 << moreBits);
         for (long part = 0; part < 1L << moreBits; part++) {
             parts.add(new Cell(geohash | part << (Long.SIZE - bits - moreBits), bits + moreBits));
@@ -51,27 +51,27 @@ public record Cell(long geohash, int bits) {
     }
 
     /** The highest geohash in the cell. */
-    long last() {
+    public long last() {
         return bits == Long.SIZE ? geohash : geohash | -1L >>> bits;
     }
 
     /** The steps of longitude from the antimeridian to the left edge. */
-    long across() {
+    public long across() {
         return Integer.toUnsignedLong(Geohash.across(geohash));
     }
 
     /** The steps of latitude from the south pole to the lower edge. */
-    long up() {
+    public long up() {
         return Integer.toUnsignedLong(Geohash.up(geohash));
     }
 
     /** The width in steps of longitude. */
-    long width() {
+    public long width() {
         return 1L << (Integer.SIZE - (bits + 1) / 2);
     }
 
     /** The height in steps of latitude. */
-    long height() {
+    public long height() {
         return 1L << (Integer.SIZE - bits / 2);
     }
 

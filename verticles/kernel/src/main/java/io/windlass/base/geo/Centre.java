@@ -37,12 +37,12 @@ public final class Centre {
     }
 
     /** The haversine of the distance to a geohash. */
-    double haversine(long geohash) {
+    public double haversine(long geohash) {
         return haversine(Geohash.across(geohash), Geohash.up(geohash));
     }
 
     /** The haversine of the distance to a place, given in steps of longitude and latitude. */
-    double haversine(int otherAcross, int otherUp) {
+    public double haversine(int otherAcross, int otherUp) {
         // The difference of two ints is the shorter way round, across the antimeridian as well.
         double aside = Sphere.haversine((otherAcross - across) * ACROSS);
         double upwards = (Integer.toUnsignedLong(otherUp) - up) * UP;
@@ -51,7 +51,7 @@ public final class Centre {
     }
 
     /** A lower bound on the haversine of the distance to any place in {@code cell}. */
-    double nearest(Cell cell) {
+    public double nearest(Cell cell) {
         long south = cell.up();
         long north = south + cell.height();
         double height = Sphere.haversine(Math.max(0, Math.max(south - up, up - north)) * UP);
@@ -62,7 +62,7 @@ public final class Centre {
     }
 
     /** An upper bound on the haversine of the distance to any place in {@code cell}. */
-    double farthest(Cell cell) {
+    public double farthest(Cell cell) {
         long south = cell.up();
         long north = south + cell.height();
         double height = Sphere.haversine(Math.max(up - south, north - up) * UP);

@@ -7,12 +7,12 @@ package io.windlass.base.geo;
  * <p>Both halves count from the south-west corner of the map in steps of 360 / 2^32 and 180 / 2^32
  * degrees, which is finer than {@link Coordinates}.
  */
-final class Geohash {
+public final class Geohash {
     /** The number of bits of a character. */
-    static final int CHARACTER_BITS = 5;
+    public static final int CHARACTER_BITS = 5;
 
     /** The maximum text length; the last 4 bits do not fill a character. */
-    static final int LENGTH_MAX = Long.SIZE / CHARACTER_BITS;
+    public static final int LENGTH_MAX = Long.SIZE / CHARACTER_BITS;
 
     private static final String CHARACTERS = "0123456789bcdefghjkmnpqrstuvwxyz";
 
@@ -20,17 +20,17 @@ final class Geohash {
 
     private Geohash() {}
 
-    static long of(Coordinates place) {
+    public static long of(Coordinates place) {
         return of(across(place), up(place));
     }
 
     /** The steps of longitude from the antimeridian, unsigned. */
-    static int across(Coordinates place) {
+    public static int across(Coordinates place) {
         return steps(place.longitudeUnits(), Coordinates.LONGITUDE_MAX);
     }
 
     /** The steps of latitude from the south pole, unsigned. */
-    static int up(Coordinates place) {
+    public static int up(Coordinates place) {
         return place.latitudeUnits() == Coordinates.LATITUDE_MAX * Coordinates.UNITS_PER_DEGREE
                 // The pole is the upper edge of the last step.
                 ? -1
@@ -38,22 +38,22 @@ final class Geohash {
     }
 
     /** The geohash of two unsigned numbers of steps. */
-    static long of(int across, int up) {
+    public static long of(int across, int up) {
         return spread(across) << 1 | spread(up);
     }
 
     /** The steps of longitude from the antimeridian, unsigned. */
-    static int across(long geohash) {
+    public static int across(long geohash) {
         return gather(geohash >>> 1);
     }
 
     /** The steps of latitude from the south pole, unsigned. */
-    static int up(long geohash) {
+    public static int up(long geohash) {
         return gather(geohash);
     }
 
     /** The first characters of the text of a geohash. */
-    static String text(long geohash, int length) {
+    public static String text(long geohash, int length) {
         StringBuilder text = new StringBuilder(length);
         for (int i = 1; i <= length; i++) {
             int character = (int) (geohash >>> (Long.SIZE - CHARACTER_BITS * i));

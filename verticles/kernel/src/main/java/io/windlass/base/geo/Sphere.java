@@ -6,8 +6,8 @@ package io.windlass.base.geo;
  * <p>Distances are compared as haversines, sin²(angle / 2): they grow with the distance and need no
  * inverse function.
  */
-final class Sphere {
-    static final double RADIUS_METRES = 6_372_797.560856;
+public final class Sphere {
+    public static final double RADIUS_METRES = 6_372_797.560856;
 
     /**
      * Up to this angle in radians, a few terms of the series are exact to the last bits. Factors
@@ -21,7 +21,7 @@ final class Sphere {
     private Sphere() {}
 
     /** The distance along the surface that belongs to a haversine, in metres. */
-    static double metres(double haversine) {
+    public static double metres(double haversine) {
         if (haversine < SMALL_HAVERSINE) {
             return 2 * RADIUS_METRES * StrictMath.sqrt(haversine) * arcsineFactor(haversine);
         }
@@ -37,13 +37,13 @@ final class Sphere {
     }
 
     /** The haversine of a distance along the surface; 1 from half the circumference on. */
-    static double haversineOfMetres(double metres) {
+    public static double haversineOfMetres(double metres) {
         double angle = metres / RADIUS_METRES;
         return angle >= StrictMath.PI ? 1 : haversine(angle);
     }
 
     /** The haversine of an angle in radians. */
-    static double haversine(double angle) {
+    public static double haversine(double angle) {
         double square = angle * angle;
         if (square < SMALL * SMALL) {
             double series = 1 - square * (1.0 / 56) * (1 - square * (1.0 / 90));
@@ -54,7 +54,7 @@ final class Sphere {
     }
 
     /** The sine of an angle in radians. */
-    static double sine(double angle) {
+    public static double sine(double angle) {
         double square = angle * angle;
         if (square < SMALL * SMALL) {
             double series = 1 - square * (1.0 / 42) * (1 - square * (1.0 / 72));

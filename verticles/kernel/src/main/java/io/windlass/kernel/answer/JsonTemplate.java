@@ -3,12 +3,15 @@ package io.windlass.kernel.answer;
 import io.windlass.base.wire.Sink;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Fills the gaps of constant JSON text in order, for documents that are written too often to go member by member. */
 public final class JsonTemplate {
     private static final byte[] ROOM = new byte[256];
+    private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
     private static final byte[][] NONE = {};
     private static final int BEFORE_TEXT = "{\"\":\"".length();
     private static final int AFTER_TEXT = "\"}".length();
@@ -18,7 +21,12 @@ public final class JsonTemplate {
     private byte[][] pieces = NONE;
     private int next;
 
-    /** Appends to {@code out}, and leaves long texts and all escaping to {@code json}. */
+    /** A document that can also write its whole JSON object, with the same members. */
+    public interface Filling extends Document {
+        void fill(JsonTemplate out);
+    }
+
+    /** Appends to {@code out}, and leaves all escaping to {@code json}. */
     public JsonTemplate(Sink out, Function<Document, byte[]> json) {
         this.out = out;
         this.json = json;
@@ -58,6 +66,32 @@ public final class JsonTemplate {
         return advance();
     }
 
+    /** Like {@link #decimal}, without trailing zeros. */
+    public JsonTemplate shortest(long units, int scale) {
+        return scale > 0 && units % 10 == 0 ? shortest(units / 10, scale - 1) : decimal(units, scale);
+    }
+
+    /** Fills a gap with a text in quotation marks, or with null. */
+    public JsonTemplate textOrNull(Optional<String> value) {
+        if (value.isPresent()) {
+            quote(value.get());
+        } else {
+            out.raw(NULL);
+        }
+        return advance();
+    }
+
+    /** Fills a gap between brackets. */
+    public JsonTemplate texts(List<String> values) {
+        for (int i = 0; i < values.size(); i++) {
+            if (i > 0) {
+                out.u8(',');
+            }
+            quote(values.get(i));
+        }
+        return advance();
+    }
+
     /** Fills a gap between braces. */
     public JsonTemplate members(Map<String, String> texts) {
         int start = out.length();
@@ -65,11 +99,9 @@ public final class JsonTemplate {
             if (out.length() > start) {
                 out.u8(',');
             }
-            out.u8('"');
-            escape(name);
-            out.u8('"').u8(':').u8('"');
-            escape(value);
-            out.u8('"');
+            quote(name);
+            out.u8(':');
+            quote(value);
         });
         return advance();
     }
@@ -101,10 +133,20 @@ public final class JsonTemplate {
         return this;
     }
 
+    private void quote(String value) {
+        out.u8('"');
+        escape(value);
+        out.u8('"');
+    }
+
     private void escape(String value) {
         int start = out.length();
         if (value.length() > ROOM.length || !copyPlain(value)) {
             out.rewind(start);
+            if (value.chars().noneMatch(c -> c < ' ' || c == '"' || c == '\\' || Character.isSurrogate((char) c))) {
+                out.raw(value.getBytes(StandardCharsets.UTF_8));
+                return;
+            }
             byte[] object = json.apply(writer -> writer.text("", value));
             out.raw(object, BEFORE_TEXT, object.length - AFTER_TEXT);
         }

@@ -133,7 +133,19 @@ public final class Archive implements Closeable {
      * @param scopes the first key words of the rows that are still looked up, as of the same cut
      */
     public SealedThinning thinning(List<SealedFileInfo> named, int from, Set<Long> scopes) {
-        return new SealedThinning(disk, open, table(named.get(0).shape().table()), named, from, scopes);
+        return new SealedThinning(
+                disk,
+                open,
+                table(named.get(0).shape().table()),
+                named,
+                from,
+                row -> scopes.contains(row[0]) ? Optional.of(row) : Optional.empty(),
+                false);
+    }
+
+    /** Prepares to pass every row of the files {@code named} through a sieve. */
+    public SealedThinning sifting(List<SealedFileInfo> named, RowSieve sieve) {
+        return new SealedThinning(disk, open, table(named.get(0).shape().table()), named, 0, sieve, true);
     }
 
     /**

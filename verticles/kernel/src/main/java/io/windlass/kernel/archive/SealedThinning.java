@@ -10,11 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Rewrites, in steps, the sealed files in which at least half of the rows have expired. A file
+ * Rewrites, in steps, the sealed files in which a {@link RowSieve} changes any row, or drops at least half. A file
  * keeps its name, and snapshots keep its first count and digest, so replicas need not agree on it.
  * Rows lie in the order of their hashes, so one block is a fair sample. Used on the reader's loop
  * only.
@@ -26,7 +25,12 @@ public final class SealedThinning {
     private final SealedFileCache open;
     private final ArchivedTable table;
     private final List<SealedFileInfo> named;
-    private final Set<Long> scopes;
+    private final RowSieve sieve;
+
+    /** Whether one changed row is worth a rewrite. */
+    private final boolean isThorough;
+
+    private boolean hasChanged;
     private int number;
 
     /** The hashes of the file that is being read; empty between files. */
@@ -42,13 +46,15 @@ public final class SealedThinning {
             ArchivedTable table,
             List<SealedFileInfo> named,
             int from,
-            Set<Long> scopes) {
+            RowSieve sieve,
+            boolean isThorough) {
         this.disk = disk;
         this.open = open;
         this.table = table;
         this.named = named;
         this.number = from;
-        this.scopes = scopes;
+        this.sieve = sieve;
+        this.isThorough = isThorough;
     }
 
     /** Takes the next step; false when all files are done. */
@@ -59,7 +65,7 @@ public final class SealedThinning {
         SealedFile file = table.file(number);
         SealedFileInfo layout = file.header().holding();
         if (hashes.isEmpty()) {
-            if (layout.count() == 0 || file.header().isTimed() || !isMostlyExpired(file)) {
+            if (layout.count() == 0 || file.header().isTimed() || !(isThorough || isMostlyExpired(file))) {
                 number++;
                 return true;
             }
@@ -71,14 +77,21 @@ public final class SealedThinning {
             sift(rows(file, block), hashes.get());
         }
         if (block == blocks) {
-            replace();
+            if (hasChanged) {
+                replace();
+            }
+            hasChanged = false;
+            hashes = Optional.empty();
+            keptHashes = LongStream.builder();
+            keptRows = LongStream.builder();
+            number++;
         }
         return true;
     }
 
     private boolean isMostlyExpired(SealedFile file) throws IOException {
         List<long[]> sample = rows(file, 0);
-        return 2 * sample.stream().filter(row -> scopes.contains(row[0])).count() <= sample.size();
+        return 2 * sample.stream().filter(row -> sieve.sift(row).isPresent()).count() <= sample.size();
     }
 
     private static List<long[]> rows(SealedFile file, int block) throws IOException {
@@ -99,9 +112,11 @@ public final class SealedThinning {
 
     private void sift(List<long[]> rows, HashCursor cursor) throws IOException {
         for (long[] row : rows) {
-            if (scopes.contains(row[0])) {
+            Optional<long[]> kept = sieve.sift(row);
+            hasChanged |= kept.isEmpty() || !Arrays.equals(kept.get(), row);
+            if (kept.isPresent()) {
                 keptHashes.add(cursor.peek());
-                Arrays.stream(row).forEach(keptRows);
+                Arrays.stream(kept.get()).forEach(keptRows);
             }
             cursor.skip();
         }
@@ -122,10 +137,6 @@ public final class SealedThinning {
             open.close();
             table.replace(number, SealedFile.open(holding, open));
         }
-        hashes = Optional.empty();
-        keptHashes = LongStream.builder();
-        keptRows = LongStream.builder();
-        number++;
     }
 
     private static void write(DiskDraft draft, long[] words, int perBlock, int firstBlock) throws IOException {

@@ -6,6 +6,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -30,14 +31,19 @@ import java.util.stream.Stream;
  *
  * @param feature the name of the feature
  * @param number the message number of its conditional commands
+ * @param format the first format that has them
  */
-public record Preconditions(String feature, int number) {
+public record Preconditions(String feature, int number, int format) {
     /** The field that carries the {@link #condition} of a request. */
     public static final Field<String> IF_MATCH =
             Field.optionalQuery("if_match", FieldTypes.text("^[ -~]{1,1024}$", 1_024, FieldType.INVALID_FIELD), "*");
 
     private static final int FORMAT = 3;
     private static final String NOT = "!";
+
+    public Preconditions(String feature, int number) {
+        this(feature, number, FORMAT);
+    }
 
     /** The refusal of a write whose precondition is false. */
     public enum Refusal implements Rejection {
@@ -150,7 +156,7 @@ public record Preconditions(String feature, int number) {
         return new MessageType<>(
                 number,
                 1,
-                FORMAT,
+                format,
                 "Conditional " + feature,
                 source -> ConditionalCommand.read(number, commands, source));
     }

@@ -71,11 +71,12 @@ public interface UserRoutes {
                                 : Plan.refuse(answer))));
     }
 
-    /** Reads a route with the rights that the user's own token can have; empty for a 404. */
-    default <S> Plan.Step<S, Optional<Body>> find(int tenant, String route, String user, Optional<String> cursor) {
+    /** Reads a route as the user, but with the kind of credential that {@code caller} has; empty for a 404. */
+    default <S> Plan.Step<S, Optional<Body>> find(
+            Principal caller, String route, String user, Optional<String> cursor) {
         Principal self = new Principal(
-                Principal.Kind.TOKEN,
-                tenant,
+                caller.kind(),
+                caller.tenant(),
                 "",
                 List.of(Grant.of(Endpoint.Scope.READ)),
                 Optional.of(user),

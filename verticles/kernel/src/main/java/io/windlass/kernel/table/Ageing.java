@@ -58,6 +58,15 @@ public final class Ageing {
         tables.values().forEach(table -> table.markEarly(nowNanos, slowRows));
     }
 
+    /** Marks a file boundary behind all rows of a table. */
+    public void markAll(String table) {
+        tables.get(table).mark(1);
+    }
+
+    public boolean hasFilesDue(String table) {
+        return tables.get(table).filesDue() > 0;
+    }
+
     /** The rows for the next file to write, in a layout that nodes of {@code format} read. */
     public Optional<RowsToSeal> due(int format) {
         return tables.values().stream()

@@ -3,9 +3,13 @@ package io.windlass.kernel.table;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.archive.RowSieve;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
@@ -38,6 +42,30 @@ public final class AgeingLists {
         return new WordRows(name, SEQUENCE, WORDS, SEQUENCE);
     }
 
+    /**
+     * Drops lists from sealed files, and shortens entries.
+     *
+     * @param shortened the lists that stay, each with the indexes of the entries to shorten
+     * @param shorten makes an entry of at most 56 bytes from the first 56 of the old one
+     */
+    public static RowSieve sieve(Map<Id128, Set<Long>> shortened, Function<Source, Sink> shorten) {
+        return old -> {
+            Set<Long> indexes = shortened.get(new Id128(old[0], old[1]));
+            long index = old[2] >>> Short.SIZE;
+            if (indexes != null && !indexes.contains(index)) {
+                return Optional.of(old);
+            }
+            if (indexes == null || old[2] != place(index, 0)) {
+                return Optional.empty();
+            }
+            Sink page = new Sink(PAGE_BYTES);
+            Arrays.stream(old, DATA, WORDS).forEach(page::u64);
+            long[] row = old.clone();
+            fill(row, shorten.apply(new Source(page.toBytes())), 0);
+            return Optional.of(row);
+        };
+    }
+
     public boolean isEmpty() {
         return rows.count() == 0;
     }
@@ -49,12 +77,16 @@ public final class AgeingLists {
             row[1] = name.low();
             row[2] = place(index, from);
             row[SEQUENCE] = sequence;
-            row[LENGTH] = bytes.length();
-            Arrays.fill(row, DATA, WORDS, 0);
-            for (int i = 0; i < Math.min(PAGE_BYTES, bytes.length() - from); i++) {
-                row[DATA + i / Long.BYTES] |= (bytes.array()[from + i] & 0xFFL) << (i % Long.BYTES * Byte.SIZE);
-            }
+            fill(row, bytes, from);
             rows.add(row);
+        }
+    }
+
+    private static void fill(long[] row, Sink bytes, int from) {
+        row[LENGTH] = bytes.length();
+        Arrays.fill(row, DATA, WORDS, 0);
+        for (int i = 0; i < Math.min(PAGE_BYTES, bytes.length() - from); i++) {
+            row[DATA + i / Long.BYTES] |= (bytes.array()[from + i] & 0xFFL) << (i % Long.BYTES * Byte.SIZE);
         }
     }
 

@@ -22,8 +22,13 @@ public final class Rehearsal implements TableSource {
     /** Above the references of a real store, and within the 40 bits that some rows have for one. */
     private static final long FIRST_TEXT = 1L << 39;
 
+    private static final long TEXTS_MAX = 1L << 31;
     private static final int BYTES_PER_WORK = 4;
     private final TableSource source;
+
+    /** The first reference of its own texts, which is above those of a rehearsal below it. */
+    private final long firstText;
+
     private final Map<String, Layer<?>> layers = new HashMap<>();
     private final List<byte[]> texts = new ArrayList<>();
     private final List<Runnable> onDiscard = new ArrayList<>();
@@ -42,6 +47,7 @@ public final class Rehearsal implements TableSource {
     /** Wraps {@code source}. */
     public Rehearsal(TableSource source) {
         this.source = source;
+        this.firstText = source instanceof Rehearsal outer ? outer.firstText + TEXTS_MAX : FIRST_TEXT;
     }
 
     /** Tables for one use, which never write to {@code source}. */
@@ -111,13 +117,12 @@ public final class Rehearsal implements TableSource {
                     return below.add(value);
                 }
                 texts.add(value);
-                return FIRST_TEXT + texts.size() - 1;
+                return firstText + texts.size() - 1;
             }
 
             @Override
             public byte[] get(long reference) {
-                byte[] value =
-                        reference < FIRST_TEXT ? below.get(reference) : texts.get((int) (reference - FIRST_TEXT));
+                byte[] value = reference < firstText ? below.get(reference) : texts.get((int) (reference - firstText));
                 spend(value.length / BYTES_PER_WORK);
                 return value;
             }

@@ -3,12 +3,12 @@ package io.windlass.base.geo;
 import java.util.Random;
 
 /** Places for tests; the poles and the antimeridian are among them more often than by chance. */
-final class Places {
+public final class Places {
     private static final double METRES_PER_DEGREE = 111_226;
 
     private Places() {}
 
-    static Coordinates anywhere(Random random) {
+    public static Coordinates anywhere(Random random) {
         double latitude = random.nextDouble(-90, 90);
         double longitude = random.nextDouble(-180, 180);
         return switch (random.nextInt(6)) {
@@ -20,7 +20,7 @@ final class Places {
     }
 
     /** A random place within about {@code metres} of {@code place}. */
-    static Coordinates near(Coordinates place, double metres, Random random) {
+    public static Coordinates near(Coordinates place, double metres, Random random) {
         double degrees = metres / METRES_PER_DEGREE;
         double latitude = place.latitude() + random.nextDouble(-degrees, degrees);
         double narrower = Math.max(1e-3, Math.cos(Math.toRadians(place.latitude())));

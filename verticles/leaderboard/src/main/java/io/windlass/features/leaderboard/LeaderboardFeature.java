@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
 import io.windlass.features.leaderboard.api.ScoreExport;
 import io.windlass.features.leaderboard.api.TagHandles;
+import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.core.BoardDivision;
 import io.windlass.features.leaderboard.core.BoardHolders;
 import io.windlass.features.leaderboard.core.BoardTables;
@@ -21,6 +22,7 @@ import io.windlass.features.leaderboard.resp.RedisPort;
 import io.windlass.features.leaderboard.spread.FinalStandings;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.archive.RowSieve;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -57,11 +59,14 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.split.Division;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.ObjIntConsumer;
@@ -217,6 +222,23 @@ public final class LeaderboardFeature
                 .filter(season -> !committed.leaderboard(season.leaderboard()).isDeleted())
                 .filter(season -> !committed.past.isDividing(season.season()))
                 .map(season -> new FinalStandings(committed, season));
+    }
+
+    @Override
+    public boolean hasFinalFile(Leaderboards committed, String subject) {
+        return FinalStandings.exist(committed, subject);
+    }
+
+    @Override
+    public long erasures(Leaderboards committed) {
+        return committed.closed().changes()
+                + committed.past.archive.erasures()
+                + committed.forks.newest().map(Fork::sequence).orElse(0L);
+    }
+
+    @Override
+    public Map<String, Function<Cut, RowSieve>> sieves() {
+        return SeasonArchive.SIEVES;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.windlass.features.places;
 
 import io.windlass.base.geo.Coordinates;
-import io.windlass.base.geo.Rectangle;
+import io.windlass.features.places.geo.Rectangle;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.PlainText;

@@ -58,7 +58,9 @@ sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Busines
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             Optional<Listing> before = state.find(id);
-            return before.isPresent() && before.get().equals(listing())
+            return before.isPresent()
+                            && before.get().equals(listing())
+                            && state.ownMembers(id).isEmpty()
                     ? Outcome.answered(Answer.done(before.get()))
                     : Outcome.logged(new BusinessEvent.BusinessWithProfilePut(this, before.isEmpty()));
         }

@@ -6,6 +6,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 
 /** The events of businesses. Numbers 0x0581 to 0x05FF, never reused. */
 sealed interface BusinessEvent extends RecordEvent<Businesses> {
@@ -21,7 +22,7 @@ sealed interface BusinessEvent extends RecordEvent<Businesses> {
     record BusinessPut(BusinessCommand.PutBusiness cause, boolean isNew) implements BusinessEvent {
         @Override
         public void evolve(Businesses state, Moment moment) {
-            state.put(cause.listing());
+            state.put(cause.listing(), List.of());
         }
 
         @Override
@@ -36,7 +37,7 @@ sealed interface BusinessEvent extends RecordEvent<Businesses> {
             implements BusinessEvent {
         @Override
         public void evolve(Businesses state, Moment moment) {
-            state.put(cause.listing());
+            state.put(cause.listing(), List.of());
         }
 
         @Override

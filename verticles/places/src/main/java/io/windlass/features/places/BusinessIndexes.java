@@ -1,8 +1,8 @@
 package io.windlass.features.places;
 
-import io.windlass.base.geo.CircleSearch;
 import io.windlass.base.geo.Coordinates;
-import io.windlass.base.geo.PointIndex;
+import io.windlass.features.places.geo.CircleSearch;
+import io.windlass.features.places.geo.PointIndex;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
 import java.util.EnumMap;
@@ -61,8 +61,13 @@ final class BusinessIndexes {
         return new Wanted(filter, effort);
     }
 
-    Business business(int member) {
-        return member < FURTHER ? rows.at(member) : rows.find(id(member)).orElseThrow();
+    private Business business(int member) {
+        return rows.at(row(member));
+    }
+
+    /** The number of a member's {@link Business} row. */
+    int row(int member) {
+        return member < FURTHER ? member : rows.rows().numberOf(Business.ROWS.key(id(member)));
     }
 
     Business.Id id(int member) {

@@ -20,12 +20,14 @@ final class Businesses {
     private final Records<Business.Id, Profile.Row> profiles;
     private final Records<FurtherCategory.Key, FurtherCategory> categories;
     private final BusinessIndexes indexes;
+    private final ListingRows stored;
 
     Businesses(TableSource source) {
         rows = Business.ROWS.in(source);
         profiles = Profile.ROWS.in(source);
         categories = FurtherCategory.ROWS.in(source);
         indexes = new BusinessIndexes(rows, categories);
+        stored = new ListingRows(source);
         settings = PlacesSettings.ROWS.in(source);
         added = AddedBusinesses.ROWS.in(source);
         owners = Ownership.ROWS.in(source);
@@ -86,17 +88,27 @@ final class Businesses {
         return rows.find(id).map(this::listing);
     }
 
-    Listing listing(Business business) {
+    private Listing listing(Business business) {
         return new Listing(business, profile(business.id()).orElse(Profile.NONE));
     }
 
+    /** See {@link Profile.Row}. */
+    List<String> ownMembers(Business.Id id) {
+        return profiles.find(id).map(Profile.Row::ownMembers).orElse(List.of());
+    }
+
+    /** The committed business that a member of an index stands for. */
+    Listing listing(int member) {
+        return stored.at(indexes.row(member));
+    }
+
     /** Adds or replaces a business. Called by events only. */
-    void put(Listing listing) {
+    void put(Listing listing, List<String> ownMembers) {
         Business.Id id = listing.business().id();
         removeProfile(id);
         rows.put(listing.business());
         if (!listing.profile().equals(Profile.NONE)) {
-            profiles.put(new Profile.Row(id, listing.profile()));
+            profiles.put(new Profile.Row(id, listing.profile(), ownMembers));
             FurtherCategory.of(listing).forEach(categories::put);
         }
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * A keyset cursor: the distance and id of a page's last business. The next page resumes after it,
  * even if businesses were added or removed meanwhile.
  *
- * @param haversine the distance, as in {@link io.windlass.base.geo.CircleSearch.Found}
+ * @param haversine the distance, as in {@link io.windlass.features.places.geo.CircleSearch.Found}
  */
 record Cursor(double haversine, String businessId) {
     /** The cursor of the first page. */

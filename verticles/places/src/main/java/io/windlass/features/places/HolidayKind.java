@@ -3,7 +3,7 @@ package io.windlass.features.places;
 import ch.poole.openinghoursparser.Holiday;
 import ch.poole.openinghoursparser.Rule;
 import io.windlass.base.geo.Coordinates;
-import io.windlass.base.geo.HolidayCalendar;
+import io.windlass.features.places.geo.HolidayCalendar;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

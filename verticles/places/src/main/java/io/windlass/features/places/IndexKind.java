@@ -1,8 +1,8 @@
 package io.windlass.features.places;
 
-import io.windlass.base.geo.GeohashRows;
-import io.windlass.base.geo.PointIndex;
-import io.windlass.base.geo.Quadtree;
+import io.windlass.features.places.geo.GeohashRows;
+import io.windlass.features.places.geo.PointIndex;
+import io.windlass.features.places.geo.Quadtree;
 import io.windlass.kernel.record.StoredCode;
 
 /** The kinds of index that a search can use; all return the same results. */

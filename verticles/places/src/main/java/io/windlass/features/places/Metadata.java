@@ -12,6 +12,12 @@ import java.util.Map;
 record Metadata(List<Entry> entries) implements Document {
     record Entry(String name, String value) {}
 
+    static Metadata of(Map<String, String> texts) {
+        return new Metadata(texts.entrySet().stream()
+                .map(text -> new Entry(text.getKey(), text.getValue()))
+                .toList());
+    }
+
     @Override
     public void write(DocumentWriter out) {
         entries.forEach(entry -> out.text(entry.name, entry.value));
@@ -24,12 +30,6 @@ record Metadata(List<Entry> entries) implements Document {
         @Override
         public Read<Metadata> read(String name, Object raw) {
             return TEXTS.read(name, raw).then(texts -> Read.good(of(texts)));
-        }
-
-        private static Metadata of(Map<String, String> texts) {
-            return new Metadata(texts.entrySet().stream()
-                    .map(text -> new Entry(text.getKey(), text.getValue()))
-                    .toList());
         }
 
         @Override

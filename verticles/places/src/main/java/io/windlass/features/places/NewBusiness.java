@@ -32,7 +32,7 @@ record NewBusiness(
         return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile, made.derived)
                 .command()
                 .then(command -> adder.isPresent()
-                        ? Read.good(OwnerWrite.adding(command, adder.get()))
+                        ? Read.good(OwnerWrite.adding(command, adder.get(), request))
                         : OwnerWrite.intent(command, request, Optional.empty()));
     }
 

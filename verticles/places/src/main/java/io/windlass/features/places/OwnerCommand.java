@@ -1,5 +1,6 @@
 package io.windlass.features.places;
 
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
@@ -8,10 +9,12 @@ import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /** The commands by which end users add and remove businesses. */
@@ -55,15 +58,73 @@ sealed interface OwnerCommand extends RecordCommand<Businesses>, Edit<Businesses
             if (state.rows().contains(edit.put().id())) {
                 return edit.decide(state, moment);
             }
+            Outcome<Businesses> put = refusal(state).orElseGet(() -> edit.store(state, moment));
+            return put instanceof Outcome.Logged<Businesses> logged ? logged.behind(new AddedByOwner(this)) : put;
+        }
+
+        /** The reason why the user cannot add a business. */
+        Optional<Outcome<Businesses>> refusal(Businesses state) {
             int allowed = limitIn(state, user().tenant());
             if (allowed == 0) {
-                return Outcome.answered(NOT_ALLOWED);
+                return Optional.of(Outcome.answered(NOT_ALLOWED));
             }
-            if (Math.max(counted, state.addedBy(user()).ids().size()) >= allowed) {
-                return Outcome.refused(PlacesRejection.TOO_MANY_BUSINESSES);
+            return Math.max(counted, state.addedBy(user()).ids().size()) >= allowed
+                    ? Optional.of(Outcome.refused(PlacesRejection.TOO_MANY_BUSINESSES))
+                    : Optional.empty();
+        }
+    }
+
+    /** A token's write under the tenant's protected metadata. With an empty user, the token's path gives the right. */
+    @Message(value = 0x051D, format = UserSettings.FORMAT)
+    record WriteAsOwner(AddAsOwner write, boolean mayAdd, List<String> protectedNames)
+            implements RecordCommand<Businesses>, Edit<Businesses>, AddsRows {
+        @Override
+        public Growth growth(Businesses decided) {
+            return write.growth(decided);
+        }
+
+        @Override
+        public Optional<Document> edited(Businesses state) {
+            return write.edited(state);
+        }
+
+        @Override
+        public Outcome<Businesses> decide(Businesses state, Moment moment) {
+            Business.Id id = write.edit.put().id();
+            Optional<Listing> before = state.find(id);
+            boolean isNew = mayAdd && before.isEmpty();
+            if (!isNew && !write.edit.user().isEmpty() && !state.owner(id).equals(Optional.of(write.edit.user()))) {
+                return Outcome.answered(OwnerEndpoints.NOT_OWNER);
             }
-            Outcome<Businesses> put = edit.keepingRating(state, moment);
-            return put instanceof Outcome.Logged<Businesses> logged ? logged.behind(new AddedByOwner(this)) : put;
+            return (isNew ? write.refusal(state) : Optional.<Outcome<Businesses>>empty())
+                    .orElseGet(() -> write.edit.withMetadata(
+                            state,
+                            protectedNames,
+                            (after, ownMembers) -> before.equals(Optional.of(after.listing()))
+                                    ? Outcome.answered(Answer.done(after.listing()))
+                                    : Outcome.logged(
+                                            new WrittenByOwner(after.profile(), ownMembers, before.isEmpty(), this))));
+        }
+    }
+
+    @Message(value = 0x059D, format = UserSettings.FORMAT)
+    record WrittenByOwner(Profile profile, List<String> ownMembers, boolean isNew, WriteAsOwner cause)
+            implements RecordEvent<Businesses> {
+        @Override
+        public void evolve(Businesses state, Moment moment) {
+            if (isNew && cause.mayAdd) {
+                new AddedByOwner(cause.write).evolve(state, moment);
+            }
+            state.put(listing(), ownMembers);
+        }
+
+        @Override
+        public Answer answer(Businesses state, Moment moment) {
+            return isNew ? Answer.created(listing()) : Answer.done(listing());
+        }
+
+        private Listing listing() {
+            return new Listing(cause.write.edit.put().listing().business(), profile);
         }
     }
 

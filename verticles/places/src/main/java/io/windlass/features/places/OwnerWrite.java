@@ -9,31 +9,47 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.EndUser;
+import io.windlass.kernel.record.UserSettings;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * An end user's write of a business. In a group of several partitions, a plan first reads the user's allowance.
  *
  * @param tags those of {@code If-Match}
+ * @param protectedNames the tenant's protected metadata; empty while the cluster writes an older format
  */
-record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
+record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags, Optional<List<String>> protectedNames) {
     /** Routes the command of a key as it is, and makes that of an end user depend on the user's rights. */
     static Read<Verb.Intent<Businesses>> intent(BusinessCommand command, Request request, Optional<String> tags) {
         Optional<String> user = request.principal().user();
-        if (user.isEmpty()) {
+        boolean isRemoval = command instanceof BusinessCommand.RemoveBusiness;
+        if (user.isEmpty()
+                && (isRemoval
+                        || UserSettings.ofToken(request)
+                                .flatMap(any -> protectedNames(request))
+                                .isEmpty())) {
             return Read.good(new Verb.Intent<>(command.id().route(), BusinessCommand.CONDITIONS.guard(command, tags)));
         }
-        OwnerWrite write = new OwnerWrite(new EndUser(request.tenant(), user.get()), command.id(), tags);
-        if (command instanceof BusinessCommand.RemoveBusiness) {
+        OwnerWrite write = new OwnerWrite(
+                new EndUser(request.tenant(), user.orElse("")), command.id(), tags, protectedNames(request));
+        if (isRemoval) {
             return Read.good(write.remove());
         }
         return Read.good(write.routed(write.edit(command)));
     }
 
     /** Adds a business for a user, under an id that the user has not chosen. */
-    static Verb.Intent<Businesses> adding(BusinessCommand command, String user) {
-        OwnerWrite write = new OwnerWrite(new EndUser(command.id().tenant(), user), command.id(), Optional.empty());
+    static Verb.Intent<Businesses> adding(BusinessCommand command, String user, Request request) {
+        OwnerWrite write = new OwnerWrite(
+                new EndUser(command.id().tenant(), user), command.id(), Optional.empty(), protectedNames(request));
         return write.add(write.edit(command));
+    }
+
+    private static Optional<List<String>> protectedNames(Request request) {
+        return request.writes(UserSettings.FORMAT)
+                ? Optional.of(UserSettings.of(request).protectedMetadata())
+                : Optional.empty();
     }
 
     private Ownership.PutAsOwner edit(BusinessCommand command) {
@@ -84,7 +100,17 @@ record OwnerWrite(EndUser user, Business.Id id, Optional<String> tags) {
     }
 
     private Verb.Intent<Businesses> routed(Edit<Businesses> edit) {
-        return new Verb.Intent<>(id.route(), BusinessCommand.CONDITIONS.guard(edit, tags));
+        return new Verb.Intent<>(
+                id.route(),
+                BusinessCommand.CONDITIONS.guard(
+                        protectedNames.map(names -> under(names, edit)).orElse(edit), tags));
+    }
+
+    private static Edit<Businesses> under(List<String> names, Edit<Businesses> edit) {
+        if (edit instanceof Ownership.PutAsOwner put) {
+            return new OwnerCommand.WriteAsOwner(new OwnerCommand.AddAsOwner(put, Optional.empty(), 0), false, names);
+        }
+        return edit instanceof OwnerCommand.AddAsOwner add ? new OwnerCommand.WriteAsOwner(add, true, names) : edit;
     }
 
     private Verb.Intent<Businesses> spread(OwnerCommand alone, Plan<Businesses> plan) {

@@ -2,9 +2,9 @@ package io.windlass.features.places;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -12,11 +12,14 @@ import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.UserMetadata;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The end user who may edit a business. It is not in the listing, which all read and an import replaces. */
 record Ownership(
@@ -83,25 +86,34 @@ record Ownership(
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             return state.owner(put.id()).equals(Optional.of(user))
-                    ? keepingRating(state, moment)
+                    ? store(state, moment)
                     : Outcome.answered(OwnerEndpoints.NOT_OWNER);
         }
 
-        /** An owner may repeat the rating in the metadata or leave it out, but not change it. */
-        Outcome<Businesses> keepingRating(Businesses state, Moment moment) {
-            List<Metadata.Entry> rating = state.find(put.id())
-                    .map(Listing::profile)
-                    .orElse(Profile.NONE)
-                    .rating();
-            Profile wish = put.profile();
-            if (!rating.containsAll(wish.rating())) {
-                return Outcome.answered(new Malformed(
-                        Malformed.FORBIDDEN,
-                        "metadata",
-                        "only an API key changes rating and review_count: leave them out"));
+        /** Before format 6 nothing notes the owner's members, so all stay. */
+        Outcome<Businesses> store(Businesses state, Moment moment) {
+            return withMetadata(
+                    state,
+                    UserSettings.usual(put.id().tenant()).protectedMetadata(),
+                    (after, ownMembers) -> after.decide(state, moment));
+        }
+
+        /** Passes on the write with the metadata that keys have written, and the names of the owner's members. */
+        Outcome<Businesses> withMetadata(
+                Businesses state,
+                List<String> protectedNames,
+                BiFunction<BusinessCommand.PutBusinessWithProfile, List<String>, Outcome<Businesses>> then) {
+            Profile before = state.find(put.id()).map(Listing::profile).orElse(Profile.NONE);
+            Read<UserMetadata> read = new UserMetadata(before.members(), state.ownMembers(put.id()))
+                    .replacedByUser(put.profile().members(), protectedNames);
+            if (read instanceof Read.Bad<UserMetadata> bad) {
+                return Outcome.answered(bad.why());
             }
-            Profile after = rating.isEmpty() ? wish : wish.with(rating);
-            return new BusinessCommand.PutBusinessWithProfile(put.id(), put.details(), after).decide(state, moment);
+            UserMetadata after = ((Read.Good<UserMetadata>) read).value();
+            return then.apply(
+                    new BusinessCommand.PutBusinessWithProfile(
+                            put.id(), put.details(), put.profile().with(after.members())),
+                    after.ofUser());
         }
     }
 }

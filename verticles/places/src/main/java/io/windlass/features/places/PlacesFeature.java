@@ -1,5 +1,6 @@
 package io.windlass.features.places;
 
+import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -63,6 +64,7 @@ public final class PlacesFeature
                 Ownership.SetOwner.class,
                 Ownership.PutAsOwner.class,
                 OwnerCommand.class,
+                OwnerCommand.WriteAsOwner.class,
                 PlacesSettings.SetPlacesSettings.class);
         return Stream.concat(own.stream(), Stream.of(BusinessCommand.CONDITIONS.command(own)))
                 .toList();
@@ -74,6 +76,7 @@ public final class PlacesFeature
                 BusinessEvent.class,
                 Ownership.OwnerSet.class,
                 OwnerCommand.AddedByOwner.class,
+                OwnerCommand.WrittenByOwner.class,
                 PlacesSettings.PlacesSettingsSet.class);
     }
 
@@ -115,6 +118,12 @@ public final class PlacesFeature
     /** The text that a business stores for a list of opening hours. */
     public static String joinHours(List<String> rules) {
         return HoursList.join(rules);
+    }
+
+    /** Whether searches can evaluate these opening hours at a place. */
+    public static boolean understandsHours(String hours, double latitude, double longitude) {
+        return OpeningHours.of(hours, Coordinates.ofDegrees(latitude, longitude))
+                .isPresent();
     }
 
     /** The id of a business that was sent without one, so that a retry creates no duplicate. */

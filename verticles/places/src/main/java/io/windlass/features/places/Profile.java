@@ -2,10 +2,12 @@ package io.windlass.features.places;
 
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
-import java.util.Comparator;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.record.UserSettings;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A business's members of format 3. Answers leave out those that the owner has not given. */
 record Profile(
@@ -37,26 +39,25 @@ record Profile(
 
     static final RecordTable<Business.Id, Row> ROWS = RecordTable.of("business-profiles", Business.Id.class, Row.class);
 
-    /** The profile of a business, unless it is {@link #NONE}. */
-    record Row(Business.Id id, Profile profile) {}
+    /**
+     * The profile of a business, unless it is {@link #NONE}.
+     *
+     * @param ownMembers the members of the metadata that only its owner has written
+     */
+    record Row(
+            Business.Id id,
+            Profile profile,
+            @Since(UserSettings.FORMAT) List<String> ownMembers) {}
 
-    /** The entries of the metadata that rate the business. */
-    List<Metadata.Entry> rating() {
-        return entries()
-                .filter(entry -> Stream.of("rating", "review_count").anyMatch(entry.name()::equalsIgnoreCase))
-                .toList();
+    /** The metadata by name. */
+    Map<String, String> members() {
+        Map<String, String> members = new LinkedHashMap<>();
+        metadata.ifPresent(all -> all.entries().forEach(entry -> members.put(entry.name(), entry.value())));
+        return members;
     }
 
-    /** Returns a copy whose metadata also has the entries {@code more}. */
-    Profile with(List<Metadata.Entry> more) {
-        List<Metadata.Entry> all = Stream.concat(entries(), more.stream())
-                .distinct()
-                .sorted(Comparator.comparing(Metadata.Entry::name))
-                .toList();
-        return new Profile(categories, phone, website, Optional.of(new Metadata(all)));
-    }
-
-    private Stream<Metadata.Entry> entries() {
-        return metadata.stream().flatMap(all -> all.entries().stream());
+    /** Returns a copy with this metadata, unless there is none. */
+    Profile with(Map<String, String> members) {
+        return members.isEmpty() ? this : new Profile(categories, phone, website, Optional.of(Metadata.of(members)));
     }
 }

@@ -1,12 +1,12 @@
 package io.windlass.features.places;
 
-import io.windlass.base.geo.Circle;
-import io.windlass.base.geo.CircleSearch;
-import io.windlass.base.geo.CircleSearch.Found;
-import io.windlass.base.geo.Rectangle;
 import io.windlass.features.places.SearchResult.Explanation;
 import io.windlass.features.places.SearchResult.Hit;
 import io.windlass.features.places.SearchResult.Visited;
+import io.windlass.features.places.geo.Circle;
+import io.windlass.features.places.geo.CircleSearch;
+import io.windlass.features.places.geo.CircleSearch.Found;
+import io.windlass.features.places.geo.Rectangle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
@@ -135,7 +135,7 @@ record Search(Search.Query query) implements Plan<Businesses> {
             BusinessIndexes indexes = state.indexes();
             long timeNanos = query.filter.timeNanos();
             return new Candidate(
-                    state.listing(indexes.business(found.member())),
+                    state.listing(found.member()),
                     found,
                     query.hasOpenings
                             ? Optional.of(indexes.opening(found.member(), timeNanos, effort))

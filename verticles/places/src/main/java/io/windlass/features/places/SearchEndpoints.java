@@ -1,13 +1,13 @@
 package io.windlass.features.places;
 
-import io.windlass.base.geo.Circle;
 import io.windlass.base.geo.Coordinates;
-import io.windlass.base.geo.Rectangle;
 import io.windlass.features.places.BusinessIndexes.Area;
 import io.windlass.features.places.BusinessIndexes.Filter;
 import io.windlass.features.places.Search.Form;
 import io.windlass.features.places.SearchRequest.Options;
 import io.windlass.features.places.SearchRequest.Paging;
+import io.windlass.features.places.geo.Circle;
+import io.windlass.features.places.geo.Rectangle;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;

@@ -1,7 +1,10 @@
 package io.windlass.features.places;
 
 import io.windlass.base.geo.Cell;
-import io.windlass.base.geo.CircleSearch;
+import io.windlass.features.places.geo.CircleSearch;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.answer.JsonTemplate;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -23,7 +26,15 @@ final class SearchResult {
 
             @Property(value = "The search statistics, with explain=true.", omitted = true)
             Optional<Explanation> explain)
-            implements RecordDocument {}
+            implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.number("total", total);
+            out.list("businesses", businesses);
+            Pages.write(out, nextCursor);
+            explain.ifPresent(statistics -> out.object("explain", statistics));
+        }
+    }
 
     /** A page of all businesses. */
     record All(
@@ -35,7 +46,12 @@ final class SearchResult {
 
     /** The nearest businesses. */
     record Nearest(
-            @Property("The businesses, nearest first.") List<Hit> businesses) implements RecordDocument {}
+            @Property("The businesses, nearest first.") List<Hit> businesses) implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.list("businesses", businesses);
+        }
+    }
 
     /** A business that was found. */
     record Hit(
@@ -45,7 +61,13 @@ final class SearchResult {
             long distanceM,
 
             @Property(value = "Whether it is open now, with with_opening=true.", omitted = true)
-            Optional<Opening> opening) {}
+            Optional<Opening> opening)
+            implements RecordDocument, JsonTemplate.Filling {
+        @Override
+        public void fill(JsonTemplate out) {
+            HitTemplate.write(this, out);
+        }
+    }
 
     /** The statistics of a search, returned with {@code explain=true}. */
     record Explanation(
@@ -57,7 +79,8 @@ final class SearchResult {
             @Property(value = "The number of cells visited.", example = "9")
             int cellsVisited,
 
-            @Property("The first 1,000 visited cells.") List<Visited> cells) {}
+            @Property("The first 1,000 visited cells.") List<Visited> cells)
+            implements RecordDocument {}
 
     /** A cell that the search visited. */
     record Visited(

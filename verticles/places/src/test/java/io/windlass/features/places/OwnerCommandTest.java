@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LiveRun;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,38 @@ class OwnerCommandTest {
 
         live.commitAll();
         FeatureContract.checkReplay(live.feature(), live, 3);
+    }
+
+    @Test
+    void anOwnerReplacesOnlyTheMetadataThatOwnersHaveWritten() {
+        allow(1);
+        assertEquals(Map.of("wifi", "yes"), write(Map.of("wifi", "yes")));
+        assertEquals(Map.of("terrace", "no"), write(Map.of("terrace", "no")));
+        live.submit(inn(Map.of("rating", "2", "plan", "free")));
+
+        assertEquals(Map.of("rating", "2", "plan", "free", "wifi", "no"), write(Map.of("wifi", "no")));
+        assertEquals(Map.of("rating", "2", "plan", "free", "wifi", "no"), write(Map.of("Rating", "5")));
+        assertEquals(Map.of("rating", "2", "plan", "free"), write(Map.of()));
+        FeatureContract.checkReplay(live.feature(), live, 3);
+    }
+
+    /** Returns the metadata after the owner's write. */
+    private Map<String, String> write(Map<String, String> metadata) {
+        var add = new OwnerCommand.AddAsOwner(new Ownership.PutAsOwner("ann", inn(metadata)), Optional.empty(), 0);
+        live.submit(new OwnerCommand.WriteAsOwner(add, true, List.of("rating")));
+        live.commitAll();
+        return new Businesses(live.tables().committed())
+                .listing(0).profile().metadata().stream()
+                        .flatMap(all -> all.entries().stream())
+                        .collect(Collectors.toMap(Metadata.Entry::name, Metadata.Entry::value));
+    }
+
+    private static BusinessCommand.PutBusinessWithProfile inn(Map<String, String> metadata) {
+        Optional<String> none = Optional.empty();
+        return new BusinessCommand.PutBusinessWithProfile(
+                new Business.Id(0, "inn"),
+                new Business.Details("Inn", none, 1, 1, none, none, none),
+                new Profile(Optional.empty(), none, none, Optional.of(Metadata.of(metadata))));
     }
 
     private void allow(int limit) {

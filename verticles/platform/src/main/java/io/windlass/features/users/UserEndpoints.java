@@ -2,13 +2,13 @@ package io.windlass.features.users;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.UserRoutes;
-import io.windlass.kernel.endpoint.UserTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
@@ -16,15 +16,19 @@ import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.UserSettings;
+import io.windlass.kernel.record.UserTable;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** The endpoints of a user's record, export and erasure. */
 final class UserEndpoints {
-    private static final Route HOME = Route.lowest(Principal.OWNER);
+    static final Route HOME = Route.lowest(Principal.OWNER);
     private static final Result ACCESS = RecordEndpoint.result(UserCommand.UserAccess.class);
     private static final Result PART = Result.of(
             Result.Member.of("source", Shapes.text("GET /v1/users/u1/friends"))
@@ -67,10 +71,12 @@ final class UserEndpoints {
                             form -> new Verb.Ask<>(
                                     PART,
                                     request -> Read.good(form.read(request).plan(request)))),
-            EndUser.erasure(
-                    RecordEndpoint.post(
-                            1_317, EndUser.PATH + "/erase", Endpoint.Scope.OPERATE, "Erases a user in all systems"),
-                    UserEndpoints::erase));
+            RecordEndpoint.post(1_317, EndUser.PATH + "/erase", Endpoint.Scope.OPERATE, "Erases a user in all systems")
+                    .runs(
+                            EndUser.class,
+                            RecordEndpoint.result(Erased.class),
+                            Answer.Success.DONE,
+                            UserEndpoints::erase));
 
     private UserEndpoints() {}
 
@@ -79,6 +85,19 @@ final class UserEndpoints {
 
             @Property(value = "Requests a second; 0 for http.rate.", example = "20", max = 1_000_000)
             int rate) {}
+
+    /** The answer to an erasure, joined from those of all systems. */
+    record Erased(
+            EndUser user,
+
+            @Property(value = "The leaderboards from which this request has removed the user.", example = "chess")
+            List<String> changedLeaderboards,
+
+            @Property(
+                    value = "The leaderboards that keep a member with this id, which may be no user.",
+                    example = "guilds")
+            List<String> skippedLeaderboards)
+            implements RecordDocument {}
 
     /** A part is the index of a route, a dot, and the cursor of that route. */
     record Export(
@@ -93,21 +112,20 @@ final class UserEndpoints {
         Plan<Users> plan(Request request) {
             String[] words = part.orElse("0.").split("[.]", 2);
             return partitions -> read(
-                    request.routes(),
-                    Integer.parseInt(words[0]),
-                    Optional.of(words[1]).filter(text -> !text.isEmpty()));
+                    request, Integer.parseInt(words[0]), Optional.of(words[1]).filter(text -> !text.isEmpty()));
         }
 
-        private Plan.Step<Users, Answer> read(UserRoutes routes, int index, Optional<String> cursor) {
+        private Plan.Step<Users, Answer> read(Request request, int index, Optional<String> cursor) {
+            UserRoutes routes = request.routes();
             List<String> reads =
                     routes.all().stream().filter(UserEndpoints::isRead).toList();
             if (index >= reads.size()) {
                 return Plan.done(answer("", out -> {}, Optional.empty()));
             }
             Optional<String> following = Optional.of((index + 1) + ".").filter(any -> index + 1 < reads.size());
-            return routes.<Users>find(user.tenant(), reads.get(index), user.userId(), cursor)
+            return routes.<Users>find(request.principal(), reads.get(index), user.userId(), cursor)
                     .then(page -> page.isEmpty()
-                            ? read(routes, index + 1, Optional.empty())
+                            ? read(request, index + 1, Optional.empty())
                             : Plan.done(answer(
                                     reads.get(index),
                                     page.get().document(),
@@ -164,30 +182,49 @@ final class UserEndpoints {
     }
 
     /** Erases after a sign-out, so that no device adds data meanwhile. Only a key resets the rate. */
-    private static Plan<Users> erase(EndUser user, Request request) {
+    private static Read<Plan<Users>> erase(EndUser user, Request request) {
+        Optional<Malformed> refusal = UserSettings.refusalToErase(request);
+        if (refusal.isPresent()) {
+            return new Read.Bad<>(refusal.get());
+        }
         boolean isByUser = request.principal().user().isPresent();
-        return partitions -> (isByUser ? eraseWhileSignedIn(user, request) : Plan.<Users, Answer>done(Plan.OK))
+        List<UserRoutes.Body> bodies = new ArrayList<>();
+        return Read.good(partitions -> (isByUser
+                        ? eraseWhileSignedIn(user, request, bodies)
+                        : Plan.<Users, Answer>done(Plan.OK))
                 .then(() -> endTokens(user, request).begin(partitions))
-                .then(() -> eraseEverywhere(user, request))
+                .then(() -> eraseEverywhere(user, request, bodies))
                 .then(() ->
                         isByUser ? Plan.done(Plan.OK) : Plan.submit(HOME, new UserCommand.SetUserRate(key(user), 0)))
-                .then(answer -> request.routes().afterSignOut(request.principal(), answer));
+                .then(() -> request.routes()
+                        .afterSignOut(
+                                request.principal(),
+                                Answer.done(new Erased(
+                                        user,
+                                        leaderboards(bodies, "changed_leaderboards", request.principal()),
+                                        leaderboards(bodies, "skipped_leaderboards", request.principal()))))));
     }
 
-    /** Stops at the first refusal, since the user needs the token to repeat it. A system may refuse a token more. */
-    private static Plan.Step<Users, Answer> eraseWhileSignedIn(EndUser user, Request request) {
+    /** Joins a list of all answers. A token hears only of leaderboards for which it has the grant. */
+    private static List<String> leaderboards(List<UserRoutes.Body> bodies, String member, Principal caller) {
+        return bodies.stream()
+                .flatMap(body -> ((List<?>) body.members().getOrDefault(member, List.of())).stream())
+                .map(String.class::cast)
+                .filter(id -> caller.user().isEmpty() || caller.may("leaderboards", Endpoint.Scope.READ, id))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Stops at the first refusal, since the user needs the token to repeat it. */
+    private static Plan.Step<Users, Answer> eraseWhileSignedIn(
+            EndUser user, Request request, List<UserRoutes.Body> bodies) {
         List<String> routes = erasures(request).stream()
                 .filter(route -> !route.equals(UserRoutes.SIGN_OUT))
                 .sorted(Comparator.comparing(UserRoutes.DELETION::equals))
                 .toList();
-        return Plan.each(routes, route -> {
-                    // The deletion would make a token wait for the next second.
-                    Principal.Kind kind =
-                            route.equals(UserRoutes.DELETION) ? Principal.Kind.NODE : Principal.Kind.TOKEN;
-                    return request.routes()
-                            .<Users>call(Principal.unrestricted(kind, user.tenant()), route, user.userId());
-                })
-                .map(bodies -> Plan.OK);
+        return Plan.each(routes, route -> call(route, user, request).map(bodies::add))
+                .map(all -> Plan.OK);
     }
 
     private static List<String> erasures(Request request) {
@@ -195,14 +232,22 @@ final class UserEndpoints {
     }
 
     /** A system that refuses does not stop the others. */
-    private static Plan.Step<Users, Answer> eraseEverywhere(EndUser user, Request request) {
-        Principal node = Principal.unrestricted(Principal.Kind.NODE, user.tenant());
+    private static Plan.Step<Users, Answer> eraseEverywhere(
+            EndUser user, Request request, List<UserRoutes.Body> bodies) {
         return Plan.each(
                         erasures(request),
-                        route -> request.routes()
-                                .<Users>call(node, route, user.userId())
+                        route -> call(route, user, request)
+                                .map(bodies::add)
                                 .then(body -> Plan.done(Optional.<Answer>empty()), why -> Plan.done(Optional.of(why))))
                 .map(refusals ->
                         refusals.stream().flatMap(Optional::stream).findFirst().orElse(Plan.OK));
+    }
+
+    /** Systems erase less for a token. The routes that sign out would make one wait for the next second. */
+    private static Plan.Step<Users, UserRoutes.Body> call(String route, EndUser user, Request request) {
+        boolean signsOut = route.equals(UserRoutes.DELETION) || route.equals(UserRoutes.SIGN_OUT);
+        Principal.Kind kind =
+                request.principal().user().isEmpty() || signsOut ? Principal.Kind.NODE : Principal.Kind.TOKEN;
+        return request.routes().call(Principal.unrestricted(kind, user.tenant()), route, user.userId());
     }
 }

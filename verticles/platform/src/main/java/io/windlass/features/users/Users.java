@@ -2,13 +2,14 @@ package io.windlass.features.users;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.endpoint.UserTable;
-import io.windlass.kernel.endpoint.UserTable.User;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.record.UserSettings;
+import io.windlass.kernel.record.UserTable;
+import io.windlass.kernel.record.UserTable.User;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ import java.util.Map;
 final class Users implements RecordFollower<User> {
     static final RecordTable<Id128, User> ROWS = RecordTable.of("user-records", Id128.class, User.class);
     static final RecordTable<Integer, Counts> COUNTS = RecordTable.of("user-counts", Integer.class, Counts.class);
+    static final RecordTable<Integer, UserSettings> SETTINGS =
+            RecordTable.of("user-settings", Integer.class, UserSettings.class);
     static final long NANOS_PER_MILLI = 1_000_000;
 
     /** Above this many records, the oldest sign-outs are merged into one for their tenant. */
@@ -39,6 +42,7 @@ final class Users implements RecordFollower<User> {
 
     private final Records<Id128, User> rows;
     private final Records<Integer, Counts> counts;
+    private final Records<Integer, UserSettings> settings;
     private final SortedRecords<User> mergeable;
     private final List<Map<Id128, User>> parts = new ArrayList<>(Collections.nCopies(PARTS, Map.of()));
 
@@ -51,6 +55,7 @@ final class Users implements RecordFollower<User> {
     Users(TableSource source) {
         rows = ROWS.in(source);
         counts = COUNTS.in(source);
+        settings = SETTINGS.in(source);
         mergeable = rows.sortedBy(row -> row.rate() > 0
                         || row.key()
                                 .equals(UserKey.of(row.tenant(), UserTable.EVERYONE)
@@ -85,6 +90,19 @@ final class Users implements RecordFollower<User> {
         }
     }
 
+    UserSettings settingsOf(int tenant) {
+        return settings.find(tenant).orElseGet(() -> UserSettings.usual(tenant));
+    }
+
+    void put(UserSettings next) {
+        counts.put(new Counts(0, counts().changes + 1, counts().rates));
+        if (next.equals(UserSettings.usual(next.tenant()))) {
+            settings.removeIfPresent(next.tenant());
+        } else {
+            settings.put(next);
+        }
+    }
+
     /** Ends the tokens that were issued up to {@code millis}. */
     void signOut(UserKey key, long millis) {
         User before = get(key);
@@ -106,7 +124,7 @@ final class Users implements RecordFollower<User> {
 
     UserTable table() {
         unpublished.clear();
-        return new UserTable(counts().changes, List.copyOf(parts));
+        return new UserTable(counts().changes, List.copyOf(parts), settings.sample(0, Integer.MAX_VALUE));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.features.users;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.feature.EvictingFeature;
@@ -21,6 +22,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** The records of end users, and their export and erasure. */
 public final class UsersFeature
@@ -54,7 +56,7 @@ public final class UsersFeature
 
     @Override
     public List<RowType<?>> tables() {
-        return List.of(Users.ROWS, Users.COUNTS);
+        return List.of(Users.ROWS, Users.COUNTS, Users.SETTINGS);
     }
 
     @Override
@@ -64,7 +66,8 @@ public final class UsersFeature
 
     @Override
     public List<MessageType<Command<Users>>> commands() {
-        return MessageTypes.of(UserCommand.class);
+        return SetUserSettings.CONDITIONS.commands(
+                MessageTypes.<Command<Users>>of(UserCommand.class, SetUserSettings.class));
     }
 
     @Override
@@ -74,17 +77,19 @@ public final class UsersFeature
                 UserCommand.UserRateSet.class,
                 UserCommand.SignOutMerged.class,
                 UserCommand.UserSignedOutAhead.class,
-                UserCommand.UserSignedOutBehind.class);
+                UserCommand.UserSignedOutBehind.class,
+                SetUserSettings.UserSettingsSet.class);
     }
 
     @Override
     public List<Endpoint<Users>> endpoints() {
-        return UserEndpoints.ALL;
+        return Stream.concat(UserEndpoints.ALL.stream(), SetUserSettings.endpoints().stream())
+                .toList();
     }
 
     @Override
     public List<? extends Rejection> rejections() {
-        return List.of(UserCommand.UserRejection.values());
+        return Preconditions.withRefusal(UserCommand.UserRejection.values());
     }
 
     @Override
@@ -122,6 +127,6 @@ public final class UsersFeature
 
     @Override
     public Division<Users> division() {
-        return new Division<Users>().inherited(Users.ROWS, Users.COUNTS);
+        return new Division<Users>().inherited(Users.ROWS, Users.COUNTS, Users.SETTINGS);
     }
 }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.UserTable;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.record.UserTable;
 import io.windlass.kernel.rule.Deadlines;
 import java.io.IOException;
 import java.nio.file.Path;

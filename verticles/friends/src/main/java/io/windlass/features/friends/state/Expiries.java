@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The expiries that the two users of a friendship have set. Each hides only its own user, and none is
- * later than {@link Friendship#endNanos}.
+ * The expiries that the two users of a friendship have set. Each hides only its own user.
  *
  * @param isCopy whether this partition leaves the timer to that of the first user
  */
@@ -35,7 +34,7 @@ public record Expiries(Users users, @Tenant int tenant, Sides sides, boolean isC
          * The time until which this user is shown, in a friendship that ends at {@code endNanos}.
          */
         public long until(boolean isFirst, long endNanos) {
-            return own(isFirst).orElse(endNanos);
+            return Math.min(own(isFirst).orElse(endNanos), endNanos);
         }
 
         public Sides with(boolean isFirst, Optional<Long> nanos) {
@@ -55,5 +54,25 @@ public record Expiries(Users users, @Tenant int tenant, Sides sides, boolean isC
 
     long wakeNanos() {
         return isCopy ? Long.MAX_VALUE : sides.early();
+    }
+
+    /** Says which expiries of a lasting friendship a key has set, and so may postpone. */
+    public record OfKey(Pair pair, boolean first, boolean second) {
+        static final RecordTable<Pair, OfKey> ROWS =
+                RecordTable.of("friendship-expiries-of-keys", Pair.class, OfKey.class);
+
+        public boolean has(boolean isFirst) {
+            return isFirst ? first : second;
+        }
+
+        public OfKey with(boolean isFirst, boolean isSet) {
+            return isFirst ? new OfKey(pair, isSet, second) : new OfKey(pair, first, isSet);
+        }
+    }
+
+    /** A row that only events of format 5 write, and no rule reads. It leaves with its friendship. */
+    public record Postponed(Pair pair, boolean isByFirst) {
+        static final RecordTable<Pair, Postponed> ROWS =
+                RecordTable.of("friendship-postponements", Pair.class, Postponed.class);
     }
 }

@@ -30,9 +30,12 @@ public final class Friends implements DeletedUser.Source {
             Invitation.ROWS,
             Expiries.ROWS,
             DeletedUser.ROWS,
-            Postponement.ROWS);
+            Expiries.Postponed.ROWS,
+            UserProfile.OwnMembers.ROWS,
+            Expiries.OfKey.ROWS);
 
     private final Records<UserId, UserProfile> users;
+    private final Records<UserId, UserProfile.OwnMembers> ownMembers;
     public final NameIndex<UserProfile> usersByName;
     private final Rows<Friendship> friendships;
     private final Records<Id128, FriendCount> counts;
@@ -42,7 +45,8 @@ public final class Friends implements DeletedUser.Source {
     public final SortedRecords<Invitation> oldInvitations;
     private final Records<Expiries.Users, Expiries> expiries;
     private final SortedRecords<Expiries> expiriesByTime;
-    public final Records<Pair, Postponement> postponements;
+    public final Records<Pair, Expiries.Postponed> postponements;
+    public final Records<Pair, Expiries.OfKey> expiriesOfKeys;
     private final Records<Id128, DeletedUser> deleted;
     private final SortedRecords<DeletedUser> deletedInOrder;
     public final Forks forks;
@@ -52,6 +56,7 @@ public final class Friends implements DeletedUser.Source {
     /** Creates the state over {@code source}. Committed erasures are applied to {@code trails}. */
     public Friends(TableSource source, Trails trails) {
         users = UserProfile.ROWS.in(source);
+        ownMembers = UserProfile.OwnMembers.ROWS.in(source);
         this.usersByName =
                 users.namedBy(row -> row.id().tenant(), row -> row.id().userId());
         friendships = source.rows(Friendship.ROWS);
@@ -64,7 +69,8 @@ public final class Friends implements DeletedUser.Source {
         texts = source.bytes();
         expiries = Expiries.ROWS.in(source);
         expiriesByTime = expiries.sortedBy(Expiries::wakeNanos);
-        postponements = Postponement.ROWS.in(source);
+        postponements = Expiries.Postponed.ROWS.in(source);
+        expiriesOfKeys = Expiries.OfKey.ROWS.in(source);
         deleted = DeletedUser.ROWS.in(source);
         deletedInOrder = deleted.sortedBy(DeletedUser::sequence);
         friendships.follow(graph);
@@ -157,15 +163,24 @@ public final class Friends implements DeletedUser.Source {
         }
     }
 
-    public void put(UserProfile user) {
+    /** See {@link UserProfile.OwnMembers}. */
+    public List<String> ownMembers(UserId id) {
+        return ownMembers.find(id).map(UserProfile.OwnMembers::names).orElse(List.of());
+    }
+
+    public void put(UserProfile user, List<String> own) {
         users.put(user);
+        if (own.isEmpty()) {
+            ownMembers.removeIfPresent(user.id());
+        } else {
+            ownMembers.put(new UserProfile.OwnMembers(user.id(), own));
+        }
     }
 
     /** Removes the profile, and leaves tombstones for the history and the last location. */
     public void delete(UserId id, Moment moment) {
-        if (users.contains(id)) {
-            users.remove(id);
-        }
+        users.removeIfPresent(id);
+        ownMembers.removeIfPresent(id);
         put(new Erasure(id.key(), moment.timeNanos()));
         deleted.put(new DeletedUser(id.key(), id, moment.timeNanos(), moment.sequence()));
     }
@@ -212,6 +227,7 @@ public final class Friends implements DeletedUser.Source {
     public void removeExpiries(Pair pair) {
         put(pair, Expiries.Sides.NONE, false);
         postponements.removeIfPresent(pair);
+        expiriesOfKeys.removeIfPresent(pair);
     }
 
     /** Returns the friendships in which a user's sharing has expired. */
@@ -293,9 +309,11 @@ public final class Friends implements DeletedUser.Source {
     public static Division<Friends> division() {
         return new Division<Friends>()
                 .routed(UserProfile.ROWS, row -> row.id().route())
+                .routed(UserProfile.OwnMembers.ROWS, row -> row.id().route())
                 .routed(DeletedUser.ROWS, row -> row.id().route())
                 .routed(Invitation.ROWS, row -> row.pair().toFirst())
-                .routed(Postponement.ROWS, row -> row.pair().toFirst())
+                .routed(Expiries.Postponed.ROWS, row -> row.pair().toFirst())
+                .routed(Expiries.OfKey.ROWS, row -> row.pair().toFirst())
                 .copied(Erasure.ROWS)
                 .by(Friends::divide, Friendship.ROWS, FriendCount.ROWS, Expiries.ROWS);
     }

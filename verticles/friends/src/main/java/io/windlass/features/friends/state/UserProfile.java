@@ -57,8 +57,19 @@ public record UserProfile(
     public void write(DocumentWriter out) {
         out.text("user_id", id.userId());
         name.ifPresentOrElse(text -> out.text("name", text), () -> out.absent("name"));
+        out.object("metadata", Answer.texts(members()));
+    }
+
+    /** The metadata by name. */
+    public Map<String, String> members() {
         Map<String, String> texts = new TreeMap<>();
         metadata.forEach(text -> texts.put(text.name(), text.value()));
-        out.object("metadata", Answer.texts(texts));
+        return texts;
+    }
+
+    /** The members of a profile's metadata that only its user has written, if there are any. */
+    record OwnMembers(UserId id, List<String> names) {
+        static final RecordTable<UserId, OwnMembers> ROWS =
+                RecordTable.of("user-own-metadata", UserId.class, OwnMembers.class);
     }
 }

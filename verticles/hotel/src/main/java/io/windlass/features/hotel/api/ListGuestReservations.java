@@ -7,6 +7,7 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.FieldType;
@@ -133,7 +134,11 @@ final class ListGuestReservations implements Plan<Hotels> {
         // The wallet knows whether the account of that name is the user's.
         return user.equals(asked.accountId)
                 ? Read.good(partitions -> request.routes()
-                        .<Hotels>find(asked.tenant, "GET /v1/accounts/{}", user.get(), Optional.empty())
+                        .<Hotels>find(
+                                Principal.unrestricted(Principal.Kind.TOKEN, asked.tenant),
+                                "GET /v1/accounts/{}",
+                                user.get(),
+                                Optional.empty())
                         .then(own -> own.isPresent()
                                 ? list.begin(partitions)
                                 : Plan.done(Answer.done(new GuestReservations(List.of(), Optional.empty())))))

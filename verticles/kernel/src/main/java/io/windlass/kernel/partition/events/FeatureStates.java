@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition.events;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.archive.RowSieve;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
@@ -15,6 +16,7 @@ import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The features that live in one partition, with their states. */
 public final class FeatureStates {
@@ -107,6 +111,31 @@ public final class FeatureStates {
         return reporting.stream()
                 .flatMap(feature -> finalFile(feature, after).stream())
                 .min(Comparator.comparingLong(FinalFile::sequence));
+    }
+
+    /** See {@link FinalFileFeature#hasFinalFile}. */
+    public boolean hasFinalFile(String subject) {
+        return reporting.stream().anyMatch(feature -> hasFinalFile(feature, subject));
+    }
+
+    private <S> boolean hasFinalFile(FinalFileFeature<S> feature, String subject) {
+        return feature.hasFinalFile(of(feature).committed(), subject);
+    }
+
+    /** See {@link FinalFileFeature#erasures}. */
+    public long erasures() {
+        return reporting.stream().mapToLong(this::erasures).sum();
+    }
+
+    private <S> long erasures(FinalFileFeature<S> feature) {
+        return feature.erasures(of(feature).committed());
+    }
+
+    /** See {@link FinalFileFeature#sieves}. */
+    public Map<String, Function<Cut, RowSieve>> sieves() {
+        Map<String, Function<Cut, RowSieve>> sieves = new TreeMap<>();
+        reporting.forEach(feature -> sieves.putAll(feature.sieves()));
+        return sieves;
     }
 
     /** The feature that says which events stay in the log; empty if they expire by age. */

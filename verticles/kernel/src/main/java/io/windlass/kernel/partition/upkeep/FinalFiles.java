@@ -5,7 +5,13 @@ import io.windlass.kernel.partition.events.FeatureStates;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.PartitionPorts;
 import java.io.IOException;
-import java.util.OptionalLong;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,8 +23,8 @@ import java.util.regex.Pattern;
  *   partitions/1001/final/1234-17-chess-3.tsv.gz      event 1234, subject 17-chess-3.tsv
  * </pre>
  *
- * <p>The file names are the only record of progress: writing resumes after the highest sequence
- * among them, so a new disk gets all files again. The source rows are retained.
+ * <p>The file names are the only record of progress, so a new disk gets all files again. A missing file is written at
+ * once, and an outdated one in the next of the {@link ErasureRounds}. The source rows are retained.
  */
 final class FinalFiles {
     private static final Pattern NAME = Pattern.compile("([0-9]{1,18})-(.+)\\.gz");
@@ -29,16 +35,36 @@ final class FinalFiles {
     /** The delay before a retry after a failure, typically a full disk. */
     private static final long PAUSE_NANOS = 10_000_000_000L;
 
+    /** The results that one turn looks at. */
+    private static final int LOOKS_MAX = 1_000;
+
     private final PartitionPorts world;
     private final String directory;
     private final FeatureStates hosts;
     private final Archivist archivist;
     private final PartitionObserver observer;
 
-    /** The newest event that has its file; unknown until the names have been read. */
-    private OptionalLong written = OptionalLong.empty();
+    /** The sequences of the files, by their subjects. */
+    private final Map<String, Long> written = new HashMap<>();
 
+    private boolean hasReadNames;
+
+    /** The results up to this sequence have a file, which may be outdated. */
+    private long covered;
+
+    private Optional<Round> round = Optional.empty();
     private boolean busy;
+
+    /** A pass over all results, which writes each at most once. */
+    private static final class Round {
+        private final Consumer<Boolean> onEnd;
+        private final Set<String> renewed = new HashSet<>();
+        private long passed;
+
+        Round(Consumer<Boolean> onEnd) {
+            this.onEnd = onEnd;
+        }
+    }
 
     /** Work of the reader's loop. */
     private interface DiskWork {
@@ -64,18 +90,70 @@ final class FinalFiles {
         if (busy) {
             return;
         }
-        if (written.isEmpty()) {
+        if (hasReadNames) {
+            attempt(this::look);
+        } else {
             onDisk(this::readNames);
-            return;
         }
-        attempt(() -> hosts.finalFile(written.getAsLong()).ifPresent(this::write));
     }
 
-    /** Writes a damaged file and the later ones again, unless one is being written. */
+    /**
+     * Writes the outdated files again, and deletes those of lost results. {@code onEnd} learns whether it wrote any.
+     */
+    void renew(Consumer<Boolean> onEnd) {
+        round = Optional.of(new Round(onEnd));
+        writeIfDue();
+    }
+
+    private void look() {
+        for (int looks = 0; looks < LOOKS_MAX; looks++) {
+            Optional<FinalFile> next = hosts.finalFile(covered);
+            if (next.isEmpty()) {
+                if (round.isEmpty() || !look(round.get())) {
+                    return;
+                }
+            } else if (written.containsKey(next.get().subject())) {
+                covered = next.get().sequence();
+            } else {
+                write(next.get());
+                return;
+            }
+        }
+        rest(REST_NANOS);
+    }
+
+    /** Takes a step of a round; false if it has begun work on the disk. */
+    private boolean look(Round running) {
+        Optional<FinalFile> next = hosts.finalFile(running.passed);
+        if (next.isEmpty()) {
+            written.keySet().removeIf(subject -> !hosts.hasFinalFile(subject));
+            Map<String, Long> kept = Map.copyOf(written);
+            onDisk(() -> {
+                delete((subject, sequence) -> !sequence.equals(kept.get(subject)));
+                return () -> {
+                    round = Optional.empty();
+                    running.onEnd.accept(!running.renewed.isEmpty());
+                    resume();
+                };
+            });
+            return false;
+        }
+        FinalFile file = next.get();
+        if (written.getOrDefault(file.subject(), 0L) == file.sequence() || running.renewed.contains(file.subject())) {
+            running.passed = file.sequence();
+            return true;
+        }
+        write(file);
+        return false;
+    }
+
+    /** Writes a damaged file again, unless one is being written. */
     void rewrite(String path) {
         Matcher parts = NAME.matcher(path.substring(directory.length() + 1));
         if (!busy && parts.matches()) {
-            wrote(Long.parseLong(parts.group(1)) - 1);
+            written.remove(parts.group(2));
+            covered = 0;
+            writeIfDue();
         }
     }
 
@@ -84,7 +162,6 @@ final class FinalFiles {
         try {
             work.run();
         } catch (RuntimeException | Error e) {
-            busy = true;
             failed(bug(e));
         }
     }
@@ -94,15 +171,18 @@ final class FinalFiles {
     }
 
     private Runnable readNames() throws IOException {
-        long newest = 0;
+        Map<String, Long> found = new HashMap<>();
         for (String name : world.disk().list(directory)) {
             Matcher parts = NAME.matcher(name);
             if (parts.matches()) {
-                newest = Math.max(newest, Long.parseLong(parts.group(1)));
+                found.merge(parts.group(2), Long.parseLong(parts.group(1)), Math::max);
             }
         }
-        long found = newest;
-        return () -> wrote(found);
+        return () -> {
+            written.putAll(found);
+            hasReadNames = true;
+            resume();
+        };
     }
 
     private void write(FinalFile file, FinalDraft draft) {
@@ -123,10 +203,13 @@ final class FinalFiles {
                 return () -> goOn(file, draft);
             }
             draft.finish();
-            removeOlder(file);
+            delete((subject, sequence) -> subject.equals(file.subject()) && sequence != file.sequence());
             return () -> {
                 observer.finalFileMade(path(file));
-                wrote(file.sequence());
+                if (written.put(file.subject(), file.sequence()) != null) {
+                    round.ifPresent(running -> running.renewed.add(file.subject()));
+                }
+                resume();
             };
         });
     }
@@ -135,18 +218,21 @@ final class FinalFiles {
         world.partitionLoop().schedule(() -> write(file, draft), REST_NANOS);
     }
 
-    private void wrote(long sequence) {
-        written = OptionalLong.of(sequence);
+    private void resume() {
         busy = false;
         writeIfDue();
     }
 
-    private void removeOlder(FinalFile file) throws IOException {
+    private void rest(long nanos) {
+        busy = true;
+        world.partitionLoop().schedule(this::resume, nanos);
+    }
+
+    /** Deletes files by their subjects and sequences. */
+    private void delete(BiPredicate<String, Long> isUnwanted) throws IOException {
         for (String name : world.disk().list(directory)) {
             Matcher parts = NAME.matcher(name);
-            if (parts.matches()
-                    && parts.group(2).equals(file.subject())
-                    && Long.parseLong(parts.group(1)) < file.sequence()) {
+            if (parts.matches() && isUnwanted.test(parts.group(2), Long.parseLong(parts.group(1)))) {
                 world.disk().delete(directory + "/" + name);
             }
         }
@@ -169,12 +255,6 @@ final class FinalFiles {
 
     private void failed(Exception why) {
         observer.finalFileFailed(why);
-        world.partitionLoop()
-                .schedule(
-                        () -> {
-                            busy = false;
-                            writeIfDue();
-                        },
-                        PAUSE_NANOS);
+        rest(PAUSE_NANOS);
     }
 }

@@ -46,6 +46,7 @@ public final class Upkeep {
     private final Archivist archivist;
     private final SnapshotSchedule schedule;
     private final FinalFiles finalFiles;
+    private final ErasureRounds erasures;
     private final LogKeeping keeping;
     private final Optional<LogThinning<?>> thinning;
     private final FileCare care;
@@ -100,6 +101,11 @@ public final class Upkeep {
                 ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), new ReplayPeak(), observer))
                 : Optional.empty();
         this.finalFiles = new FinalFiles(world, directory, hosts, archivist, observer);
+        this.erasures = new ErasureRounds(
+                world,
+                hosts,
+                new ErasureRounds.Parts(finalFiles, archivist, archive, () -> hosts.format(consensus, observer)),
+                observer);
     }
 
     public SpaceGuard room() {
@@ -295,6 +301,9 @@ public final class Upkeep {
         if (isPresentCurrent && room.isMeasured()) {
             schedule.makeIfShrunk(sequence, present);
         }
+        if (isPresentCurrent) {
+            erasures.sweep();
+        }
         keeping.sweep();
         thinning.ifPresent(LogThinning::sweep);
         care.sweep();
@@ -304,6 +313,7 @@ public final class Upkeep {
 
     /** Closes all files. */
     public void close() {
+        erasures.close();
         keeping.close();
         thinning.ifPresent(LogThinning::close);
         care.close();

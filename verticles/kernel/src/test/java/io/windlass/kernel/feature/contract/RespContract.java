@@ -42,7 +42,7 @@ final class RespContract {
         Answer answer = live.serve(
                 isBatched
                         ? new Verb.Planned<>(
-                                resp.respPlanner().orElseThrow().serve(new NoTables(), batch, true, served))
+                                resp.respPlanner().orElseThrow().serve(new NoTables(), batch, false, served))
                         : good.value());
         served.values().forEach(one -> JsonText.of(one.answer()));
         JsonText.of(answer);

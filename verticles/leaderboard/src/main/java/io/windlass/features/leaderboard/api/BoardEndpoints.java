@@ -4,7 +4,6 @@ import io.windlass.features.leaderboard.api.BoardRequests.Board;
 import io.windlass.features.leaderboard.api.BoardRequests.NewSettings;
 import io.windlass.features.leaderboard.api.BoardRequests.SeasonOfBoard;
 import io.windlass.features.leaderboard.api.BoardRequests.UserOfBoard;
-import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.KeyHomes;
@@ -36,6 +35,7 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -56,7 +56,7 @@ public final class BoardEndpoints {
                             .reads(
                                     BoardList.class,
                                     LeaderboardResults.LEADERBOARDS,
-                                    (list, request) -> Read.good(list.plan())),
+                                    (list, request) -> Read.good(list.plan(request))),
                     "id")),
             RecordEndpoint.get(214, SETTINGS, Endpoint.Scope.READ, "Reads the settings of a leaderboard")
                     .reads(Board.class, LeaderboardResults.LEADERBOARD, BoardEndpoints::settings),
@@ -123,9 +123,9 @@ public final class BoardEndpoints {
     private static Read<Verb.Inquiry<Leaderboards>> settings(Board board, Request request) {
         int tenant = board.tenant();
         String id = board.id();
-        Question<Leaderboards> question = (state, now) -> BoardAnswers.readSeason(
+        Question<Leaderboards> question = (state, now) -> BoardAnswers.readAs(
+                request,
                 state,
-                BoardKeys.name(tenant, id),
                 Optional.empty(),
                 row -> new Finding.Found<>(Answer.done(BoardAnswers.Settings.of(state, row))));
         return Read.good(
@@ -146,13 +146,14 @@ public final class BoardEndpoints {
                 wanted.tie(),
                 Optional.of(wanted.reset().orElse("")).filter(any -> form.names(request, "reset")),
                 Optional.of(wanted.timeZone().orElse(Cron.UTC)).filter(any -> form.names(request, "time_zone")));
-        return intent(
-                request,
+        var whole = new OptionsCommand.ChangeSettings(
                 change,
-                form.names(request, "grace_seconds")
-                        ? new OptionsCommand.ChangeGrace(
-                                change, wanted.graceSeconds().orElse(0))
-                        : change);
+                Optional.of(wanted.graceSeconds().orElse(0)).filter(any -> form.names(request, "grace_seconds")),
+                wanted.marks().asStored(),
+                form.names(request, "members_are_users"),
+                form.names(request, "readable_by_tokens"));
+        boolean isWhole = request.writes(UserSettings.FORMAT) || whole.marks().areSet();
+        return intent(request, change, isWhole ? whole : whole.unmarked());
     }
 
     private static Read<Verb.Intent<Leaderboards>> delete(Board board, Request request) {

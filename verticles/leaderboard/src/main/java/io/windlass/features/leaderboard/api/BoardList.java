@@ -11,11 +11,14 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.NavigableMap;
@@ -62,12 +65,21 @@ record BoardList(
 
     private record Part(List<Listed> first, boolean hasMore) {}
 
-    private record ReadRange(int tenant, long after, Optional<String> prefix, Optional<String> cursor, int limit)
+    private record ReadRange(
+            int tenant,
+            long after,
+            Optional<String> prefix,
+            Optional<String> cursor,
+            int limit,
+            @Since(6) Optional<UserSettings> token)
             implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Part> found) {
-            List<Leaderboard> rows =
-                    state.byName.after(tenant, prefix, cursor).limit(limit + 1L).toList();
+            List<Leaderboard> rows = state.byName
+                    .after(tenant, prefix, cursor)
+                    .filter(row -> token.isEmpty() || !state.marksOf(row).hideFrom(token))
+                    .limit(limit + 1L)
+                    .toList();
             List<Listed> listed = rows.stream()
                     .map(row -> new Listed(
                             LeaderboardDocuments.Header.of(state, row),
@@ -78,8 +90,14 @@ record BoardList(
         }
     }
 
-    Plan<Leaderboards> plan() {
-        var range = new ReadRange(tenant, INDEXED, prefix, cursor.or(() -> Optional.of(KeyRule.ID)), limit);
+    Plan<Leaderboards> plan(Request request) {
+        var range = new ReadRange(
+                tenant,
+                INDEXED,
+                prefix,
+                cursor.or(() -> Optional.of(KeyRule.ID)),
+                limit,
+                UserSettings.ofToken(request));
         return partitions -> Plan.readAll(partitions, range).map(parts -> {
             NavigableMap<String, Listed> first = new TreeMap<>();
             parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.BoardMarks;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
@@ -60,7 +61,17 @@ interface BoardRequests {
             @Property Optional<Tie> tie,
             @Reset Optional<String> reset,
             @Zone Optional<String> timeZone,
-            @GraceSeconds Optional<Integer> graceSeconds) {}
+            @GraceSeconds Optional<Integer> graceSeconds,
+            Marks marks) {}
+
+    /** The rules for end users. */
+    record Marks(
+            @Property Optional<Boolean> membersAreUsers,
+            @Property Optional<Boolean> readableByTokens) {
+        BoardMarks asStored() {
+            return new BoardMarks(membersAreUsers, readableByTokens, false);
+        }
+    }
 
     record SeasonOfBoard(Board board, @SeasonNumber long season) {}
 

@@ -5,6 +5,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -70,6 +71,11 @@ record FriendRanks(Request asked, List<String> users) implements Request {
     @Override
     public int tenant() {
         return asked.tenant();
+    }
+
+    @Override
+    public Principal principal() {
+        return asked.principal();
     }
 
     @Override

@@ -19,6 +19,8 @@ public final class LeaderboardGlossary {
                     id: The name of the leaderboard.
                     leaderboards: The leaderboards, by id.
                     lost_score: The user's score before the revocation.
+                    members_are_users: Whether members are end users, whose erasure removes them; missing if not set.
+                    readable_by_tokens: Whether tokens and JWTs may read the leaderboard; missing if not set.
                     metadata: Application-defined strings of the score; null clears them.
                     reported_at: The time at which the node took the report.
                     name: The name of the user, for all seasons; null clears it.

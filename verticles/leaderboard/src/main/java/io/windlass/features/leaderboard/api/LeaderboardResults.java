@@ -32,7 +32,7 @@ final class LeaderboardResults {
     private static final Member NEXT_CURSOR =
             Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
     private static final Member TRUNCATED = Member.of("truncated", new Result.Value(FieldTypes.flag(), "true"))
-            .described("Whether the list ends because the log no longer has older entries.")
+            .described("Whether the list ends because the log no longer has older entries, or at a copied score.")
             .usually();
     private static final Member NAME = Member.of("name", Shapes.text("Ann")).usually();
     private static final Member METADATA = Member.of("metadata", Shapes.stringMap(LeaderboardFields.METADATA.example()))
@@ -57,7 +57,15 @@ final class LeaderboardResults {
 
     static final Result REMOVED = Result.of(USER);
 
-    static final Result SCORED = Result.of(USER, SCORE, SUBSCORE, POSITION, RANK.usually());
+    static final Result SCORED = Result.of(
+            USER,
+            SCORE,
+            SUBSCORE,
+            POSITION,
+            Member.of("warning", Shapes.text("score has replaced the total"))
+                    .described("Says that a score has replaced a total that deltas change.")
+                    .usually(),
+            RANK.usually());
 
     static final Result REVOKED =
             Result.of(USER, SCORE.orNull(), SUBSCORE.orNull(), POSITION.usually(), RANK.usually());

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
@@ -10,17 +11,20 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.spread.RankChange;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Watcher;
+import io.windlass.kernel.record.UserSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Notifies one client when the top ten change, a user's rank changes, that user is overtaken, or
- * the leaderboard is deleted. Used on the partition's loop.
+ * the leaderboard is deleted or closed to its token. Used on the partition's loop.
  */
 final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private final Id128 leaderboard;
     private final Optional<Player> player;
+    private final Supplier<Optional<UserSettings>> token;
     private Optional<Document> top = Optional.empty();
     private Optional<Entry> standing = Optional.empty();
     private long changes;
@@ -36,15 +40,18 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private boolean isFirst = true;
 
     /** Creates a watcher of the top ten and, if present, of the rank of {@code player}. */
-    LeaderboardWatcher(Id128 leaderboard, Optional<Player> player) {
+    LeaderboardWatcher(Id128 leaderboard, Optional<Player> player, Supplier<Optional<UserSettings>> token) {
+        this.token = token;
         this.leaderboard = leaderboard;
         this.player = player;
     }
 
     @Override
     public List<Document> news(Leaderboards committed) {
-        Optional<Leaderboard> found =
-                committed.find(leaderboard).filter(row -> row.rules().isRankedHere());
+        Optional<Leaderboard> found = committed
+                .find(leaderboard)
+                .filter(row ->
+                        row.rules().isRankedHere() && !BoardAnswers.isHidden(committed, leaderboard, token.get()));
         List<Document> news = new ArrayList<>();
         if (isFirst
                 ? found.isEmpty()

@@ -16,20 +16,38 @@ import io.windlass.features.leaderboard.spread.RankPages;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.NumberKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Answers queries on one season of a leaderboard from the rows of its partition. */
 record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) {
+    private static final int CURSOR_NUMBERS = 6;
+
     Answer top() {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        int from = RankPages.start(state, leaderboard, 0, LeaderboardFields.cursor(request));
+        NumberKey after = LeaderboardFields.cursor(request);
+        // A Redis key may gain decimals, so its cursors end with their number.
+        long decimals = leaderboard.isClaimed() ? 0 : state.decimals(leaderboard);
+        if (!after.isOffset()
+                && decimals != 0
+                && after.numbers().stream().skip(CURSOR_NUMBERS).noneMatch(last -> last == decimals)) {
+            return NumberKey.FOREIGN;
+        }
+        int from = RankPages.start(state, leaderboard, 0, after);
         Header header = header();
         List<Entry> entries = state.standings(leaderboard).read(leaderboard, from, limit);
         int next = from + entries.size();
         Optional<String> cursor = RankPages.next(
-                request, header, next, () -> state.standings(leaderboard).sortKey(leaderboard, 0, next - 1));
+                request,
+                header,
+                next,
+                () -> Stream.concat(
+                                state.standings(leaderboard).sortKey(leaderboard, 0, next - 1).stream(),
+                                Stream.of(decimals).filter(count -> count != 0))
+                        .toList());
         return Answer.done(LeaderboardDocuments.page(header, entries, cursor));
     }
 

@@ -48,7 +48,8 @@ record NewBoard(
         @Property(example = "2", max = Units.DECIMALS_MAX, alternative = true)
         Optional<Integer> decimals,
 
-        @BoardRequests.GraceSeconds Optional<Integer> graceSeconds) {
+        @BoardRequests.GraceSeconds Optional<Integer> graceSeconds,
+        BoardRequests.Marks marks) {
 
     /** Before opening a spread leaderboard, checks that no single-partition one has its id. */
     Read<Plan<Leaderboards>> plan(Request request) {
@@ -96,8 +97,10 @@ record NewBoard(
                             .then(() -> bounds.isEmpty()
                                     ? Plan.submit(
                                             isSpread ? Route.shared(board.tenant()) : home,
-                                            OptionsCommand.opening(creation, Optional.empty(), options))
-                                    : SpreadWrites.openRanges(request, creation, bounds, options, partitions));
+                                            OptionsCommand.opening(
+                                                    creation, Optional.empty(), options, marks.asStored()))
+                                    : SpreadWrites.openRanges(
+                                            request, creation, bounds, options, marks.asStored(), partitions));
                 }));
     }
 

@@ -13,6 +13,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.record.UserSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class PlayerList implements Plan<Leaderboards> {
 
     private final PlayersRequest asked;
     private final String search;
+    private final Optional<UserSettings> token;
     private final List<PlayerScan.ListedPlayer> found = new ArrayList<>();
     private int steps;
 
@@ -60,6 +62,7 @@ final class PlayerList implements Plan<Leaderboards> {
     private PlayerList(PlayersRequest asked, Request request) {
         this.asked = asked;
         this.search = ListSearch.text(request);
+        this.token = UserSettings.ofToken(request);
     }
 
     @Override
@@ -80,7 +83,13 @@ final class PlayerList implements Plan<Leaderboards> {
             return Plan.done(Answer.done(new PlayerPage(found, next)));
         }
         var scan = new PlayerScan(
-                asked.tenant, asked.prefix.orElse(""), search, table >= partitions, end, asked.limit - found.size());
+                asked.tenant,
+                asked.prefix.orElse(""),
+                search,
+                table >= partitions,
+                end,
+                asked.limit - found.size(),
+                token);
         return Plan.read(Route.at(table % partitions), scan).then(part -> {
             found.addAll(part.players());
             return part.end() == 0 ? read(partitions, table + 1, TABLE_END) : read(partitions, table, part.end());

@@ -9,6 +9,8 @@ import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.endpoint.SearchText;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
@@ -25,7 +27,14 @@ import java.util.Optional;
  * @param end the position after the first row to read
  * @param room the most players to return
  */
-record PlayerScan(int tenant, String prefix, String search, boolean readsNames, int end, int room)
+record PlayerScan(
+        int tenant,
+        String prefix,
+        String search,
+        boolean readsNames,
+        int end,
+        int room,
+        @Since(6) Optional<UserSettings> token)
         implements RowLookup<Leaderboards, PlayerScan.Scanned> {
     /** The rows and past seasons that a step reads. */
     private static final int WORK_MAX = 1_000;
@@ -122,6 +131,7 @@ record PlayerScan(int tenant, String prefix, String search, boolean readsNames, 
         return state.numbered(number)
                 .filter(board -> board.tenant() == tenant
                         && !board.isDeleted()
+                        && !state.marksOf(board).hideFrom(token)
                         && state.idOf(board).startsWith(prefix));
     }
 }

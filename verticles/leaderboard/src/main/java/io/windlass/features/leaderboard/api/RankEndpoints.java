@@ -19,6 +19,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.record.UserSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -139,9 +140,9 @@ public final class RankEndpoints {
                         (state, now) ->
                                 season.orElse(1L) == 1 && DropEmptyKeys.isDropped(state, BoardKeys.name(tenant, id))
                                         ? query.apply(new LocalRanks(request, state, DropEmptyKeys.EMPTY))
-                                        : BoardAnswers.readSeason(
+                                        : BoardAnswers.readAs(
+                                                request,
                                                 state,
-                                                BoardKeys.name(tenant, id),
                                                 season,
                                                 row -> query.apply(new LocalRanks(request, state, row))));
     }
@@ -154,6 +155,7 @@ public final class RankEndpoints {
                 inquiry(request, Optional.empty(), ranks -> new Finding.Found<>(ranks.mayWatch())),
                 SpreadNames.has(request)
                         ? new SpreadFollower(request)
-                        : new LeaderboardWatcher(BoardKeys.name(tenant, id), player)));
+                        : new LeaderboardWatcher(
+                                BoardKeys.name(tenant, id), player, () -> UserSettings.ofToken(request))));
     }
 }

@@ -18,6 +18,8 @@ import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.record.UserSettings;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,9 +59,11 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         NumberKey cursor = LeaderboardFields.cursor(request);
         IntStream indexes = IntStream.range(first, first + count);
+        Optional<UserSettings> rules = Optional.of(UserSettings.of(request))
+                .filter(own -> own.redisMembersAreUsers().isPresent());
         if (LeaderboardFields.usesOffsets(request)) {
             long end = (long) cursor.offset() + limit;
-            return Plan.readEach(indexes, index -> new Follow(name, end + 1))
+            return Plan.readEach(indexes, index -> new Follow(name, end + 1, rules))
                     .map(parts -> atOffset(newestFirst(parts), cursor.offset(), end));
         }
         // After a split, both children go on where their parent was.
@@ -68,7 +72,7 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
         return children * starts.size() == count
                 ? Plan.readEach(
                                 indexes,
-                                index -> new ReadChain(name, starts.get((index - first) / children), limit + 1L))
+                                index -> new ReadChain(name, starts.get((index - first) / children), limit + 1L, rules))
                         .map(chains -> page(chains, limit))
                 : Plan.refuse(NumberKey.FOREIGN);
     }
@@ -104,14 +108,20 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
         });
     }
 
-    private record Follow(Id128 leaderboard, long most) implements Lookup<Leaderboards, List<Found>> {
+    private record Follow(
+            Id128 leaderboard, long most, @Since(6) Optional<UserSettings> rules)
+            implements Lookup<Leaderboards, List<Found>> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<List<Found>> found) {
-            return new ReadChain(leaderboard, NEWEST, most).ask(state, now, chain -> found.accept(chain.found));
+            return new ReadChain(leaderboard, NEWEST, most, rules).ask(state, now, chain -> found.accept(chain.found));
         }
     }
 
-    private record ReadChain(Id128 leaderboard, long start, long most) implements Lookup<Leaderboards, Chain> {
+    private record ReadChain(
+            Id128 leaderboard,
+            long start,
+            long most,
+            @Since(6) Optional<UserSettings> rules) implements Lookup<Leaderboards, Chain> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Chain> found) {
             Chain chain = new Chain(new ArrayList<>(), new ArrayList<>());
@@ -134,7 +144,7 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                         }
                         String user = revoked.cause().player().user();
                         if (state.numbered(board)
-                                .map(row -> isHidden(state, row, user, sequence))
+                                .map(row -> isHidden(state, row, user, sequence, rules))
                                 .orElse(true)) {
                             chain.sequences.remove(chain.sequences.size() - 1);
                         } else {
@@ -147,8 +157,12 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
     }
 
     /** After a split, both children have the earlier revocations of a spread leaderboard, and the user's shows them. */
-    private static boolean isHidden(Leaderboards state, Leaderboard row, String user, long sequence) {
-        return state.profiles().isErasedAfter(row.tenant(), user, sequence)
+    private static boolean isHidden(
+            Leaderboards state, Leaderboard row, String user, long sequence, Optional<UserSettings> rules) {
+        return (state.marksOf(row)
+                                .haveUsers(rules.orElse(UserSettings.usual(row.tenant())))
+                                .orElse(true)
+                        && state.profiles().isErasedAfter(row.tenant(), user, sequence))
                 || (row.rules().isSpread()
                         && state.forks
                                 .newest()

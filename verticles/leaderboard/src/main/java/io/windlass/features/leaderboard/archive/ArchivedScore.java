@@ -46,11 +46,18 @@ public record ArchivedScore(Position position, String user, List<Profile.Text> m
         return sink;
     }
 
-    static ArchivedScore read(int place, Source in) {
+    /** The entry of a gap: ranks need its position, and nothing needs its user. */
+    static Sink anonymous(Source in) {
+        return new ArchivedScore(position(0, in), "", List.of()).write();
+    }
+
+    private static Position position(int place, Source in) {
         RankKey key = new RankKey(new Points(in.zigzag(), in.zigzag()), in.varint(), in.varint(), in.u8() != 0);
+        return new Position(key, place, (int) in.varint(), (int) in.varint());
+    }
+
+    static ArchivedScore read(int place, Source in) {
         return new ArchivedScore(
-                new Position(key, place, (int) in.varint(), (int) in.varint()),
-                in.text(),
-                in.list(in.u8(), item -> new Profile.Text(item.text(), item.text())));
+                position(place, in), in.text(), in.list(in.u8(), item -> new Profile.Text(item.text(), item.text())));
     }
 }

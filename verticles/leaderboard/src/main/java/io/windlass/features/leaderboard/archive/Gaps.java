@@ -29,6 +29,7 @@ public final class Gaps implements RecordFollower<Gaps.Gap> {
     private final Map<Long, RankTree> bySeason = new HashMap<>();
     private final RankTree none = new RankTree(NO_TIES);
     private long memoryBytes;
+    private long opened;
 
     /**
      * A place whose score has returned to memory, to be revoked or removed.
@@ -60,8 +61,21 @@ public final class Gaps implements RecordFollower<Gaps.Gap> {
 
     /** Up to {@code limit} gaps, from the first place on. */
     public List<Gap> first(long season, int limit) {
+        return read(season, 0, limit);
+    }
+
+    /** The gaps from the place {@code from} up to, and without, {@code to}. */
+    public List<Gap> between(long season, int from, int to) {
+        return read(season, before(season, from), before(season, to) - before(season, from));
+    }
+
+    long opened() {
+        return opened;
+    }
+
+    private List<Gap> read(long season, int from, int limit) {
         List<Gap> found = new ArrayList<>();
-        tree(season).read(0, limit, (index, score, row) -> found.add(rows.at(row)));
+        tree(season).read(from, limit, (index, score, row) -> found.add(rows.at(row)));
         return found;
     }
 
@@ -83,6 +97,7 @@ public final class Gaps implements RecordFollower<Gaps.Gap> {
 
     @Override
     public void enters(int row, Gap gap) {
+        opened++;
         RankTree tree = bySeason.computeIfAbsent(gap.season, any -> new RankTree(NO_TIES));
         memoryBytes -= tree.size() == 0 ? 0 : tree.memoryBytes();
         tree.add(-(long) gap.place, row);

@@ -9,12 +9,12 @@ import java.util.List;
 /**
  * The position of a score in the order of its season.
  *
- * @param reference that of the user id while the score was in memory, which breaks the ties of one event
+ * @param reference the {@link Score#tieBreak} while the score was in memory
  */
 public record RankKey(Points points, long reachedAt, long reference, boolean isAscending)
         implements Comparable<RankKey> {
     public static RankKey of(Score row) {
-        return new RankKey(row.points(), row.reachedAt(), row.userReference(), row.isAscending());
+        return new RankKey(row.points(), row.reachedAt(), row.tieBreak(), row.isAscending());
     }
 
     public Held held() {
@@ -40,14 +40,13 @@ public record RankKey(Points points, long reachedAt, long reference, boolean isA
     /** The numbers of a cursor, which rise with the places. Partitions break ties of points. */
     public List<Long> numbers(long season, long partition) {
         long[] row = new long[Score.ROWS.words()];
-        Score.ROWS.write(
-                new Score(new Id128(0, 0), points(), reachedAt, season, reference, false, isAscending), row, 0);
+        Score.ROWS.write(new Score(new Id128(0, 0), points(), reachedAt, season, 0, false, isAscending, 0), row, 0);
         long reached = row[Score.REACHED_AT];
         return List.of(
                 ~Score.merit(points().first(), reached),
                 ~Score.merit(points().second(), reached),
                 partition,
                 reached,
-                row[Score.OWNERS]);
+                row[Score.OWNERS] + reference);
     }
 }

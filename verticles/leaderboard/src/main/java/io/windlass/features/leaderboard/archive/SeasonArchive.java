@@ -3,20 +3,29 @@ package io.windlass.features.leaderboard.archive;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Score;
+import io.windlass.kernel.archive.RowSieve;
+import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.table.AgeingLists;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.table.WordRows;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The scores of past seasons in ageing tables: for each season a list in the order of ranks, and each member's place
- * in it. Files never change, so a score that does returns to memory and leaves a gap. Reads of scores may throw {@link
+ * in it. A score that changes returns to memory and leaves a gap, whose user the files lose later. Reads of scores may
+ * throw {@link
  * RowNotFetchedException}.
  */
 public final class SeasonArchive {
@@ -29,6 +38,8 @@ public final class SeasonArchive {
 
     public static final List<RowType<?>> TABLES = List.of(ArchivedSeason.ROWS, Gaps.Gap.ROWS, LISTS, PLACES);
 
+    public static final Map<String, Function<Cut, RowSieve>> SIEVES = Map.of(LISTS.name(), SeasonArchive::sieve);
+
     public final Records<Long, ArchivedSeason> seasons;
     public final Records<Id128, Gaps.Gap> gapRows;
     public final Gaps gaps;
@@ -36,6 +47,7 @@ public final class SeasonArchive {
     private final SortedRecords<ArchivedSeason> unfinished;
     private final AgeingLists lists;
     private final Rows<long[]> places;
+    private long droppedLists;
 
     public SeasonArchive(TableSource source) {
         this.seasons = ArchivedSeason.ROWS.in(source);
@@ -47,6 +59,38 @@ public final class SeasonArchive {
         this.lists = new AgeingLists(source.rows(LISTS));
         this.places = source.rows(PLACES);
         gapRows.follow(gaps);
+        seasons.follow(new RecordFollower<>() {
+            @Override
+            public void leaves(int row, ArchivedSeason season) {
+                droppedLists += season.stage() == ArchivedSeason.Stage.DIVIDING ? 1 : 0;
+            }
+
+            @Override
+            public void enters(int row, ArchivedSeason season) {
+                droppedLists += season.stage() == ArchivedSeason.Stage.DELETED && season.leaderboard() != 0 ? 1 : 0;
+            }
+
+            @Override
+            public long memoryBytes() {
+                return 0;
+            }
+        });
+    }
+
+    /** Rises when a committed event leaves a gap, or ends a list. */
+    public long erasures() {
+        return gaps.opened() + droppedLists;
+    }
+
+    private static RowSieve sieve(Cut cut) {
+        Map<Long, Set<Long>> places = new HashMap<>();
+        Gaps.Gap.ROWS.forEach(
+                cut,
+                gap -> places.computeIfAbsent(gap.season(), any -> new HashSet<>())
+                        .add((long) gap.place()));
+        Map<Id128, Set<Long>> kept = new HashMap<>();
+        ArchivedSeason.ROWS.forEach(cut, row -> kept.put(name(row), places.getOrDefault(row.season(), Set.of())));
+        return AgeingLists.sieve(kept, ArchivedScore::anonymous);
     }
 
     /** Without any such seasons it costs no lookup. */

@@ -1,17 +1,20 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardMarks;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.UserSettings;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +79,9 @@ public final class BoardAnswers {
             Optional<List<Long>> ranges,
 
             @Property(example = "2", omitted = true) Optional<Integer> decimals,
-            @Property(example = "600", omitted = true) Optional<Integer> graceSeconds)
+            @Property(example = "600", omitted = true) Optional<Integer> graceSeconds,
+            @Property(omitted = true) Optional<Boolean> membersAreUsers,
+            @Property(omitted = true) Optional<Boolean> readableByTokens)
             implements RecordDocument {
         public static Settings of(Leaderboards state, Leaderboard row) {
             BoardOptions options = state.optionsOf(row);
@@ -97,7 +102,9 @@ public final class BoardAnswers {
                                     .map(units -> units / point)
                                     .toList()),
                     Optional.of(options.decimals()).filter(count -> count > 0),
-                    Optional.of(options.graceSeconds()).filter(seconds -> seconds > 0));
+                    Optional.of(options.graceSeconds()).filter(seconds -> seconds > 0),
+                    state.marksOf(row).membersAreUsers(),
+                    state.marksOf(row).readableByTokens());
         }
     }
 
@@ -143,6 +150,26 @@ public final class BoardAnswers {
             return new Seasons(
                     id, listed, page.stream().skip(limit).findFirst().map(next -> Integer.toString(next.ordinal())));
         }
+    }
+
+    /** Like {@link #readSeason}, but refuses a token that must not read the leaderboard. */
+    public static Finding<Leaderboards> readAs(
+            Request request,
+            Leaderboards state,
+            Optional<Long> ordinal,
+            Function<Leaderboard, Finding<Leaderboards>> query) {
+        Id128 name = SpreadNames.name(request);
+        return isHidden(state, name, UserSettings.ofToken(request))
+                ? new Finding.Found<>(BoardMarks.UNREADABLE)
+                : readSeason(state, name, ordinal, query);
+    }
+
+    /** See {@link BoardMarks#hideFrom}. */
+    public static boolean isHidden(Leaderboards state, Id128 name, Optional<UserSettings> token) {
+        return token.isPresent()
+                && state.find(name)
+                        .filter(row -> state.marksOf(row).hideFrom(token))
+                        .isPresent();
     }
 
     /** Runs a query on a season, by default the current one; refuses if it or the leaderboard is missing. */

@@ -66,7 +66,8 @@ public final class LeaderboardDocuments {
     }
 
     /** The answer to a reported score: the user's current score and the log position. */
-    public record Reported(String user, Points points, int decimals, Moment moment) implements Document {
+    public record Reported(String user, Points points, int decimals, Moment moment, boolean hasReplacedTotal)
+            implements Document {
         /** Unwraps a response that may be {@link Ranked}. */
         public static Reported of(Document told) {
             return (Reported) (told instanceof Ranked ranked ? ranked.unranked : told);
@@ -76,6 +77,9 @@ public final class LeaderboardDocuments {
         public void write(DocumentWriter out) {
             LeaderboardDocuments.points(out, user, points, decimals);
             out.text("position", moment.position());
+            if (hasReplacedTotal) {
+                out.text("warning", "score has replaced the total of this leaderboard: send delta to change it");
+            }
         }
     }
 

@@ -15,6 +15,7 @@ public sealed interface LeaderboardEvent extends Event<Leaderboards>
                 PlayerCommand.ProfileSet,
                 PlayerCommand.LateProfileSet,
                 OptionsCommand.OptionsSet,
+                OptionsCommand.MarksSet,
                 PlayerCommand.PlayerRemoved,
                 Remains.RemainsCleared,
                 FreeLeaderboards.LeaderboardsFreed,

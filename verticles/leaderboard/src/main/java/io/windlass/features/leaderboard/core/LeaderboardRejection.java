@@ -47,7 +47,12 @@ public enum LeaderboardRejection implements Rejection {
     /** A report names a season whose grace is over. */
     SEASON_CLOSED(1147, 409, Retry.NEVER, "The season has ended, and its grace_seconds are over"),
     /** The frames of the binary protocol have whole scores. */
-    LEADERBOARD_HAS_DECIMALS(1148, 409, Retry.NEVER, "The leaderboard has decimals: report its scores as JSON");
+    LEADERBOARD_HAS_DECIMALS(1148, 409, Retry.NEVER, "The leaderboard has decimals: report its scores as JSON"),
+    /**
+     * A revocation reaches back to a union, a rename or a gain of decimals, before which the leaderboard has no
+     * history.
+     */
+    SCORE_WAS_COPIED(1149, 409, Retry.NEVER, "The score was copied or rescaled since: report the right score");
 
     private final Terms terms;
 

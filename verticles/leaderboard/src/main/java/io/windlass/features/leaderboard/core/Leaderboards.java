@@ -5,6 +5,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.archive.HandleTags;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardMarks;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
@@ -332,6 +333,10 @@ public final class Leaderboards implements ChannelState {
         return optionsOf(row).decimals();
     }
 
+    public BoardMarks marksOf(Leaderboard row) {
+        return BoardMarks.of(row, BoardOptions.marks(options, row), lifecycle.zoneOf(row));
+    }
+
     /** Opens the leaderboard of a new Redis key. Called by events only. */
     public Leaderboard openKey(int tenant, String key, Moment moment) {
         Id128 name = BoardKeys.name(tenant, key);
@@ -378,7 +383,8 @@ public final class Leaderboards implements ChannelState {
                 leaderboard.season(),
                 row.isPresent() ? row.get().userReference() : store(user.orElseThrow()),
                 leaderboard.rules().isOutside(),
-                leaderboard.isAscending()));
+                leaderboard.isAscending(),
+                isSame ? before.get().ordinal() : 0));
         ranges.changed(leaderboard, member, before);
     }
 

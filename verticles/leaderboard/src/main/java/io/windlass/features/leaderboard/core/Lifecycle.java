@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.archive.SpreadLog.SpreadChange;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.BoardMarks;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
@@ -198,7 +199,8 @@ public final class Lifecycle {
                             .division(row)
                             .map(ranges ->
                                     new RangeCommand.OpenRanges(creation, ranges, Optional.of(row.openedAtNanos()))),
-                    state.optionsOf(row));
+                    state.optionsOf(row),
+                    state.marksOf(row));
         }
         if (change.get().isDeletion()) {
             return change.get().endedSeason() > 0
@@ -218,9 +220,10 @@ public final class Lifecycle {
                 Optional.empty(),
                 Optional.of(state.resetOf(row)),
                 Optional.of(zoneOf(row)));
-        return state.options.contains(row.number())
-                ? new OptionsCommand.ChangeGrace(settings, state.optionsOf(row).graceSeconds())
-                : settings;
+        Optional<Integer> grace =
+                state.options.find(row.number()).map(stored -> stored.options().graceSeconds());
+        var whole = new OptionsCommand.ChangeSettings(settings, grace, state.marksOf(row), true, true);
+        return BoardOptions.marks(state.options, row).isPresent() ? whole : whole.unmarked();
     }
 
     /** The outcome of a numbered change that comes too early or again. */
@@ -296,6 +299,9 @@ public final class Lifecycle {
         return board.rules().equals(Leaderboard.Rules.USUAL)
                 && !board.isAscending()
                 && (!board.isClaimed() || state.optionsOf(board).equals(BoardOptions.NONE))
+                && BoardOptions.marks(state.options, board)
+                        .filter(BoardMarks::areSet)
+                        .isEmpty()
                 && board.endsAtNanos() == Leaderboard.NEVER
                 && state.season(board.season()).ordinal() == 1;
     }

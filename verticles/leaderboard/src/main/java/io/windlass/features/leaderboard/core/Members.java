@@ -8,11 +8,13 @@ import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.rule.Moment;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The members of a leaderboard. As in Redis, a missing leaderboard reads as an empty one, and the
@@ -142,6 +144,15 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
         List<Entry> entries = new ArrayList<>(readByRank(start, end - start));
         Collections.reverse(entries);
         return entries;
+    }
+
+    /** The greatest absolute value of a score; 0 without members. */
+    public BigDecimal magnitude() {
+        return Stream.of(0, Math.max(0, size() - 1))
+                .flatMap(place -> read(place, 1).stream())
+                .map(entry ->
+                        BigDecimal.valueOf(entry.points().first(), decimals()).abs())
+                .reduce(BigDecimal.ZERO, BigDecimal::max);
     }
 
     /** Returns the entry at {@code place} and up to {@code each} entries on either side. */

@@ -62,6 +62,10 @@ public final class PastSeasons {
         }
     }
 
+    public Optional<ClosedSeason> closed(long season) {
+        return closed.find(Key.of(season));
+    }
+
     /** Whether a season has ended, and its ranks are not final yet. */
     public boolean isInGrace(long season) {
         return graces.contains(season);
@@ -166,7 +170,8 @@ public final class PastSeasons {
     }
 
     /** Takes the next scores out of a list after a split, and restores those of this partition's users. */
-    void divide(ArchivedSeason season, List<ArchivedScore> scores, long sequence) {
+    void divide(ArchivedSeason season, List<ArchivedScore> scores, List<Id128> gaps, long sequence) {
+        gaps.forEach(archive.gapRows::removeIfPresent);
         Leaderboard board = boardOf(season).orElseThrow();
         for (ArchivedScore score : scores) {
             Player player = Player.of(board.tenant(), state.idOf(board), score.user());
@@ -177,7 +182,7 @@ public final class PastSeasons {
             }
             archive.gapRows.removeIfPresent(board.member(player));
         }
-        int divided = season.divided() + scores.size();
+        int divided = season.divided() + scores.size() + gaps.size();
         archive.seasons.put(
                 divided < season.length()
                         ? season.dividedTo(divided)

@@ -8,9 +8,9 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
-/** Frees the rows of removed members. Sent by the node, perhaps more than once. */
+/** Frees the rows of removed members. Sent by the node or an erasure, perhaps more than once. */
 @Message(value = 0x0209, format = 3)
-record PurgeMembers(List<Id128> members) implements LeaderboardCommand, FreesSpace {
+public record PurgeMembers(List<Id128> members) implements LeaderboardCommand, FreesSpace {
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         return members.stream().anyMatch(member -> state.tombstone(member).isPresent())

@@ -9,9 +9,7 @@ import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.score.Units;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
@@ -70,11 +68,18 @@ public record PutScores(
     /** {@code INCR}: adds to the current score and replies with the sum. */
     public static final int ADDS = 32;
 
+    /** The scores stem from other keys, so no earlier ones are known. */
+    public static final int COPIED = 128;
+
     /** A member with its new score or increment. */
     public record Entry(Player player, long score) {}
 
     public PutScores(int flags, int tenant, String leaderboard, List<Entry> entries) {
         this(flags, tenant, leaderboard, entries, 0);
+    }
+
+    public PutScores asCopy() {
+        return new PutScores(flags | COPIED, tenant, leaderboard, entries, decimals);
     }
 
     boolean has(int flag) {
@@ -106,7 +111,7 @@ public record PutScores(
     }
 
     /** The hashed key of the leaderboard. */
-    Id128 name() {
+    public Id128 name() {
         return entries.get(0).player().leaderboardName();
     }
 
@@ -176,8 +181,7 @@ public record PutScores(
                 if (Units.decimalsOf(score).orElseThrow() <= wanted) {
                     return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
                 }
-                String hint = wanted == 0 ? ": create the key over HTTP with decimals" : "";
-                return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "", Units.misfit(score, wanted) + hint));
+                return Outcome.answered(Units.refusal(Units.misfit(score, wanted)));
             }
             scaled.add(new Entry(entry.player, units.get()));
         }

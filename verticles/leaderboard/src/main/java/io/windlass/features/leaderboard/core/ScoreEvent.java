@@ -12,7 +12,7 @@ public interface ScoreEvent extends Event<Leaderboards> {
     /** The score of a player before this event. */
     Held before(Player player);
 
-    /** Whether it has changed the score of a player in the season of {@code board}. */
+    /** Whether it has changed a player's score in the season of {@code board}, and not copied it from elsewhere. */
     boolean concerns(Leaderboard board, Player player);
 
     /** The name of its leaderboard, unless the event shows that this had members before. */

@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.archive.ArchivedScore;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Held;
@@ -91,7 +92,14 @@ public record Scored(
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.done(new LeaderboardDocuments.Reported(userOf(state), after, report.decimals(), moment));
+        boolean hasReplacedTotal = !report.isChange()
+                && !before.isNothing()
+                && state.numbered(leaderboard)
+                        .map(row -> row.rules().operator())
+                        .filter(operator -> operator == Operator.INCR || operator == Operator.DECR)
+                        .isPresent();
+        return Answer.done(
+                new LeaderboardDocuments.Reported(userOf(state), after, report.decimals(), moment, hasReplacedTotal));
     }
 
     @Override

@@ -105,7 +105,9 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
 
     @Override
     public boolean concerns(Leaderboard board, Player player) {
-        return season == board.season() && changes.stream().map(this::player).anyMatch(player::equals);
+        return season == board.season()
+                && !cause.has(PutScores.COPIED)
+                && changes.stream().map(this::player).anyMatch(player::equals);
     }
 
     @Override

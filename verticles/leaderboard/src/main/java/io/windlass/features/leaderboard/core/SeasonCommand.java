@@ -18,6 +18,8 @@ import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -140,6 +142,24 @@ sealed interface SeasonCommand extends LeaderboardCommand {
         static final int COUNT = 250;
 
         @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            List<Gaps.Gap> gaps = state.drafts().committed().past.archive.gaps.between(season, from, from + COUNT);
+            Optional<SeasonEvent> whole = gaps.isEmpty() ? Optional.empty() : event(state);
+            if (whole.isEmpty()) {
+                return SeasonCommand.super.decide(state, moment);
+            }
+            Set<Integer> places = gaps.stream().map(Gaps.Gap::place).collect(Collectors.toSet());
+            List<ArchivedScore> scores = ((ScoresDivided) whole.get())
+                    .scores.stream()
+                            .filter(score -> !places.contains(score.place()))
+                            .toList();
+            return Outcome.preferring(
+                    new ScoresAndGapsDivided(
+                            scores, gaps.stream().map(Gaps.Gap::member).toList(), this),
+                    whole.get());
+        }
+
+        @Override
         public Optional<SeasonEvent> event(Leaderboards state) {
             return find(state, season, Stage.DIVIDING)
                     .filter(row -> row.divided() == from)
@@ -154,11 +174,21 @@ sealed interface SeasonCommand extends LeaderboardCommand {
         }
     }
 
+    /** A {@link ScoresDivided} without the entries of gaps, whose users a file may have lost. */
+    @Message(value = 0x02F8, format = 6)
+    record ScoresAndGapsDivided(List<ArchivedScore> scores, List<Id128> gaps, DivideScores cause)
+            implements SeasonEvent {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.past.divide(row(state, cause.season), scores, gaps, moment.sequence());
+        }
+    }
+
     @Message(value = 0x02D6, format = 5)
     record ScoresDivided(List<ArchivedScore> scores, DivideScores cause) implements SeasonEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.past.divide(row(state, cause.season), scores, moment.sequence());
+            state.past.divide(row(state, cause.season), scores, List.of(), moment.sequence());
         }
     }
 

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.RankedBy;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
  * @param ranged those of them that have {@link Ranges}
  * @param rule the rule of the other keys, if format 4 lacks it
  * @param byWholeIds the leaderboards with {@link RankedBy#WHOLE_IDS}, which {@code names} leaves out
+ * @param onlyForKeys the leaderboards that no token reads
  */
 public record SpreadNames(
         long number,
@@ -30,7 +32,8 @@ public record SpreadNames(
         Set<Id128> ascending,
         @Since(4) List<Id128> ranged,
         @Since(5) Optional<KeyRule> rule,
-        @Since(5) List<Id128> byWholeIds)
+        @Since(5) List<Id128> byWholeIds,
+        @Since(6) List<Id128> onlyForKeys)
         implements SharedTable {
     /** The version of the empty set. It is 1 because the empty set is already a valid table. */
     public static final int FIRST = 1;
@@ -51,7 +54,8 @@ public record SpreadNames(
                 Set.copyOf(select(state, Leaderboard::isAscending)),
                 select(state, Leaderboard::isRanged),
                 KeyRule.of(state).filter(KeyRule::isNew),
-                select(state, Leaderboard::hashesWholeIds));
+                select(state, Leaderboard::hashesWholeIds),
+                select(state, row -> !state.marksOf(row).readableByTokens().orElse(true)));
     }
 
     private static List<Id128> select(Leaderboards state, Predicate<Leaderboard> isWanted) {
@@ -83,6 +87,12 @@ public record SpreadNames(
 
     public static boolean isByWholeIds(Request request) {
         return request.shared(SpreadNames.class).byWholeIds.contains(name(request));
+    }
+
+    /** Whether a token asks for a spread leaderboard that only keys read. */
+    public static boolean isHidden(Request request) {
+        return request.principal().kind() == Principal.Kind.TOKEN
+                && request.shared(SpreadNames.class).onlyForKeys.contains(name(request));
     }
 
     public static boolean isRanged(Request request) {

@@ -9,6 +9,7 @@ import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.core.ScoreEvent;
 import io.windlass.features.leaderboard.keyspace.HashField;
 import io.windlass.features.leaderboard.keyspace.KeyLock;
@@ -24,6 +25,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -54,6 +56,11 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
     /** Decides any command of leaderboards. The first score of an emptied one ends its old expiry. */
     static Outcome<Leaderboards> decide(Command<Leaderboards> command, Leaderboards state, Moment moment) {
         Outcome<Leaderboards> outcome = DropEmptyKeys.reopening(command, state, moment);
+        if (command instanceof PutScores put
+                && outcome instanceof Outcome.Answered<Leaderboards> answered
+                && Widening.isMisfit(answered.answer())) {
+            return Widening.decide(put, state, moment).orElse(outcome);
+        }
         if (state.keys().isEmpty()
                 || !(outcome instanceof Outcome.Logged<Leaderboards> logged)
                 || logged.answer().isPresent()
@@ -68,6 +75,23 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
                 .map(row -> logged.preferablyWith(
                         new KeyEvent.RedisExpirySet(KeyRow.NEVER, SetExpiry.never(row.tenant(), row.id()))))
                 .orElse(logged);
+    }
+
+    /** Decides a command on a draft that has had {@code events} from {@code first} on, and adds its own to both. */
+    static Answer apply(
+            Command<Leaderboards> command, Leaderboards draft, Moment first, List<Event<Leaderboards>> events) {
+        Outcome<Leaderboards> outcome = decide(command, draft, first.after(events.size()));
+        if (!(outcome instanceof Outcome.Logged<Leaderboards> logged)) {
+            return ((Outcome.Answered<Leaderboards>) outcome).answer();
+        }
+        Answer answer = OK;
+        for (Event<Leaderboards> event : logged.events()) {
+            Moment moment = first.after(events.size());
+            event.evolve(draft, moment);
+            answer = event.answer(draft, moment);
+            events.add(event);
+        }
+        return logged.answer().orElse(answer);
     }
 
     /** Lets the {@code outcome} of a hash take a name, and deletes an emptied or expired sorted set that has it. */

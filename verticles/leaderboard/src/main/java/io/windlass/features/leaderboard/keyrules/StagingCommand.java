@@ -1,17 +1,13 @@
 package io.windlass.features.leaderboard.keyrules;
 
-import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
-import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardHolders;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PutScores;
-import io.windlass.features.leaderboard.core.ScoreEvent;
-import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.features.leaderboard.staging.StagedSet;
 import io.windlass.features.leaderboard.staging.StagedSets;
@@ -50,24 +46,6 @@ public sealed interface StagingCommand extends RecordCommand<Leaderboards> {
     /** An event of these commands. */
     sealed interface StagingEvent extends RecordEvent<Leaderboards> {}
 
-    /** An event at which the history of staged scores begins. */
-    sealed interface FirstScores extends StagingEvent, ScoreEvent {
-        @Override
-        default Held before(Player player) {
-            return Held.NOTHING;
-        }
-
-        @Override
-        default boolean concerns(Leaderboard board, Player player) {
-            return false;
-        }
-
-        @Override
-        default Optional<Id128> entered(Leaderboards state) {
-            return Optional.empty();
-        }
-    }
-
     /** Begins an empty set. */
     @Message(value = 0x0270, format = StagedSet.FORMAT)
     record StageSet(Formula formula) implements StagingCommand {
@@ -86,7 +64,7 @@ public sealed interface StagingCommand extends RecordCommand<Leaderboards> {
     }
 
     @Message(value = 0x02F0, format = StagedSet.FORMAT)
-    record SetStaged(long season, StageSet cause) implements FirstScores {
+    record SetStaged(long season, StageSet cause) implements StagingEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.staged.begin(state.lifecycle().beginSeason(0, 1, 0, moment), cause.formula, moment);
@@ -124,26 +102,43 @@ public sealed interface StagingCommand extends RecordCommand<Leaderboards> {
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            return state.staged.sets.contains(season)
-                    ? Outcome.logged(new SetFilled(
-                            users.stream()
-                                    .map(user -> state.staged.compute(formula, user))
-                                    .toList(),
-                            this))
-                    : Outcome.answered(DISCARDED);
+            return state.staged
+                    .sets
+                    .find(season)
+                    .map(set -> new SetFilledInOrder(state.staged.copy(set, formula, users), this))
+                    .map(filled -> Outcome.<Leaderboards>preferring(filled, filled.older()))
+                    .orElse(Outcome.answered(DISCARDED));
+        }
+    }
+
+    /** A {@link SetFilled} that keeps the order of ties. */
+    @Message(value = 0x02F7, format = 6)
+    record SetFilledInOrder(List<StagedSets.Copied> scores, FillSet cause) implements StagingEvent {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            cause.renewed.forEach(season -> state.staged.renew(season, moment));
+            state.staged.fill(cause.season, cause.users, scores);
+        }
+
+        /** The event of format 5. */
+        public StagingEvent older() {
+            return new SetFilled(scores.stream().map(StagedSets.Copied::score).toList(), cause);
         }
     }
 
     /** It has the score of each user, so that followers and restarts read no sources. */
     @Message(value = 0x02F1, format = StagedSet.FORMAT)
-    record SetFilled(List<StagedSets.Computed> scores, FillSet cause) implements FirstScores {
+    record SetFilled(List<StagedSets.Computed> scores, FillSet cause) implements StagingEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             cause.renewed.forEach(season -> state.staged.renew(season, moment));
-            StagedSet set = state.staged.sets.get(cause.season);
-            for (int i = 0; i < scores.size(); i++) {
-                state.staged.store(set, cause.users.get(i), scores.get(i));
-            }
+            long filledAt = state.staged.sets.get(cause.season).filledAt();
+            state.staged.fill(
+                    cause.season,
+                    cause.users,
+                    scores.stream()
+                            .map(score -> new StagedSets.Copied(score, filledAt, 0))
+                            .toList());
         }
     }
 
@@ -175,7 +170,7 @@ public sealed interface StagingCommand extends RecordCommand<Leaderboards> {
                     .orElseGet(() -> state.openKey(cause.tenant, cause.key, moment));
             int decimals = state.staged.sets.get(cause.season).formula().decimals();
             if (decimals != state.decimals(board)) {
-                state.options.put(new BoardOptions.OptionsRow(board.number(), new BoardOptions(decimals, 0)));
+                new BoardOptions(decimals, 0).store(state.options, board);
             }
             state.staged.end(cause.season);
             state.past.replace(board, cause.season, moment);

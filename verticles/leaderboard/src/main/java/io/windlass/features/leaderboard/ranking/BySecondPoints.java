@@ -4,7 +4,7 @@ import io.windlass.base.collect.RankTree;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.table.Rows;
 
-/** Breaks ties by the better sub-score, the earlier event, then the user reference, which no purge changes. */
+/** Breaks ties by the better sub-score, the earlier event, then {@link Score#tieBreak}, which no purge changes. */
 public record BySecondPoints(Rows<Score> scores) implements RankTree.Order {
     @Override
     public boolean isBefore(int member, int other) {
@@ -15,6 +15,9 @@ public record BySecondPoints(Rows<Score> scores) implements RankTree.Order {
             return Score.merit(second, reached) > Score.merit(otherSecond, reached);
         }
         long otherReached = scores.wordAt(other, Score.REACHED_AT);
+        if (Score.withoutOrdinal(reached) != Score.withoutOrdinal(otherReached)) {
+            return Score.withoutOrdinal(reached) < Score.withoutOrdinal(otherReached);
+        }
         return reached != otherReached
                 ? reached < otherReached
                 : scores.wordAt(member, Score.OWNERS) < scores.wordAt(other, Score.OWNERS);

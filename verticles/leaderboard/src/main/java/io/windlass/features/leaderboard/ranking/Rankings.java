@@ -57,7 +57,11 @@ public final class Rankings {
         }
         Ranking ranking = open(Score.season(words[at + Score.OWNERS]));
         if (Score.isRankedHere(reached)) {
-            ranking.add(Score.merit(words[at + Score.FIRST], reached), row, words[at + Score.SECOND], reached);
+            ranking.add(
+                    Score.merit(words[at + Score.FIRST], reached),
+                    row,
+                    words[at + Score.SECOND],
+                    Score.withoutOrdinal(reached));
         } else {
             ranking.countOutside(1);
         }

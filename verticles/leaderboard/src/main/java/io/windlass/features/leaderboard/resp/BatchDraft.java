@@ -6,8 +6,11 @@ import io.windlass.features.leaderboard.core.BoardRemoval;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.StagingCommand;
+import io.windlass.features.leaderboard.keyrules.Widening;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.features.leaderboard.staging.StagedSet;
 import io.windlass.kernel.answer.Answer;
@@ -43,6 +46,9 @@ final class BatchDraft {
     private final List<Event<Leaderboards>> events = new ArrayList<>();
     private boolean isAudited;
 
+    /** Whether the lines are those by which a copy fills its destination. */
+    private boolean isCopying;
+
     /** The filled sets that no line has taken yet; see {@link StagingPlan#STAGED}. */
     private final List<Long> staged;
 
@@ -57,7 +63,10 @@ final class BatchDraft {
         this.first = first;
     }
 
-    /** A line that fails leaves the others alone, as in Redis, unless it lacks a right or is half done. */
+    /**
+     * A line that fails leaves the others alone, as in Redis, unless it lacks a right, is half done or has a score
+     * that only Redis could hold.
+     */
     Outcome<Leaderboards> decide() {
         Optional<KeyCommand.MarkKeys> mark = KeyLease.markOf(batch);
         if (mark.isPresent() && mark.get().decide(draft, first) instanceof Outcome.Answered) {
@@ -77,7 +86,8 @@ final class BatchDraft {
             if (unstaged.isPresent()) {
                 return stage(unstaged.get());
             }
-            if (!(answer instanceof Answer.Accepted) && (isAudited || events.size() > before)) {
+            if (!(answer instanceof Answer.Accepted)
+                    && (isAudited || events.size() > before || Widening.isMisfit(answer))) {
                 return Outcome.answered(answer);
             }
             results.add(new Served(answer, isAudited));
@@ -86,7 +96,10 @@ final class BatchDraft {
             mark.ifPresent(this::submit);
         }
         Answer all = RunBatch.pack(results);
-        return events.isEmpty() ? Outcome.answered(all) : new Outcome.Logged<>(events, List.of(), Optional.of(all));
+        List<Event<Leaderboards>> older = events.stream()
+                .map(event -> event instanceof StagingCommand.SetFilledInOrder filled ? filled.older() : event)
+                .toList();
+        return events.isEmpty() ? Outcome.answered(all) : new Outcome.Logged<>(events, older, Optional.of(all));
     }
 
     /** Begins a set, and discards those that are outdated. The draft is dropped. */
@@ -159,7 +172,7 @@ final class BatchDraft {
                 .sets
                 .get(set.get())
                 .problem()
-                .<Answer>map(RedisArguments::refusal)
+                .<Answer>map(Units::refusal)
                 .orElseGet(() -> run(copy.install(set.get()).then(plan::finish)));
     }
 
@@ -183,26 +196,20 @@ final class BatchDraft {
     }
 
     private Answer submit(Command<Leaderboards> command) {
-        Answer answer = Plan.OK;
         if (command instanceof RunBatch inner) {
+            Answer answer = Plan.OK;
+            isCopying = true;
             for (Line line : inner.batch().lines()) {
                 answer = answer instanceof Answer.Accepted ? run(line) : answer;
             }
+            isCopying = false;
             return answer;
         }
         if (command instanceof BoardRemoval removal && !mayRemove(removal.key())) {
             return FORBIDDEN;
         }
-        Outcome<Leaderboards> outcome = KeyCommand.decide(command, draft, next());
-        if (outcome instanceof Outcome.Answered<Leaderboards> answered) {
-            return answered.answer();
-        }
-        for (Event<Leaderboards> event : ((Outcome.Logged<Leaderboards>) outcome).events()) {
-            event.evolve(draft, next());
-            answer = event.answer(draft, next());
-            events.add(event);
-        }
-        return answer;
+        return KeyCommand.apply(
+                isCopying && command instanceof PutScores put ? put.asCopy() : command, draft, first, events);
     }
 
     /** Checks the right for a {@link BoardRemoval}, and marks the line for the audit trail if it needs one. */
@@ -214,6 +221,6 @@ final class BatchDraft {
     }
 
     private Moment next() {
-        return new Moment(first.partition(), first.sequence() + events.size(), first.timeNanos());
+        return first.after(events.size());
     }
 }

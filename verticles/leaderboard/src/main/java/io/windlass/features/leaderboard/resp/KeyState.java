@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.features.leaderboard.staging.StagedSets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -48,7 +49,7 @@ record KeyState(
     /** The memory of a member with a usual name while a plan works on it. */
     private static final int MEMBER_BYTES = 400;
 
-    private static final Answer MORE_THAN_SCORES = RedisArguments.refusal(StagedSets.MORE_THAN_SCORES);
+    private static final Answer MORE_THAN_SCORES = Units.refusal(StagedSets.MORE_THAN_SCORES);
 
     static String typeOf(Leaderboards state, Id128 name, Moment now) {
         if (state.keys().hash(name, now).isPresent()) {

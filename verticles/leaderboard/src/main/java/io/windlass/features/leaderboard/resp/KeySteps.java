@@ -22,14 +22,21 @@ import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import io.windlass.kernel.rule.Command;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The steps that plans take on one key of a tenant. */
 record KeySteps(int tenant, String key) {
     /** A larger sorted set is deleted and opened again, since that takes no time. */
     private static final int EMPTIED_MAX = 10_000;
+
+    /** The equal scores whose order one step keeps; each takes an event. */
+    private static final int TIES_MAX = 10_000;
 
     Id128 name() {
         return BoardKeys.name(tenant, key);
@@ -104,14 +111,20 @@ record KeySteps(int tenant, String key) {
         return submit(new RunBatch(new RespBatch(tenant, List.of(), watches, lines)));
     }
 
-    /** The lines that add members to this key. */
+    /** The lines that add members to this key. Equal scores go into consecutive lines, which keeps their order. */
     List<Line> adding(List<ReplaceMembers.Member> members, int decimals) {
-        return members.isEmpty()
-                ? List.of()
-                : List.of(line(
-                        "ZADD",
-                        members.stream()
-                                .flatMap(one -> Stream.of(Decimals.shortest(one.score(), decimals), one.name()))));
+        Map<Long, Integer> ties = new HashMap<>();
+        Map<Integer, List<String>> rounds = new TreeMap<>();
+        for (ReplaceMembers.Member one : members) {
+            int round = Math.min(ties.merge(one.score(), 1, Integer::sum), TIES_MAX);
+            Collections.addAll(
+                    rounds.computeIfAbsent(round, any -> new ArrayList<>()),
+                    Decimals.shortest(one.score(), decimals),
+                    one.name());
+        }
+        return rounds.values().stream()
+                .map(words -> line("ZADD", words.stream()))
+                .toList();
     }
 
     /** A command on this key. */

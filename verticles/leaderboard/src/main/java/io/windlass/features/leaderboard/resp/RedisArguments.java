@@ -111,8 +111,12 @@ final class RedisArguments {
         Optional<Long> units = decimals == 0
                 ? RedisNumbers.whole(word)
                 : RedisNumbers.decimal(word).flatMap(number -> Units.of(number, decimals));
-        if (units.isEmpty()) {
-            refuse(RedisNumbers.isNumber(word) ? Units.misfit(word, decimals) : "value is not a valid float");
+        if (units.isEmpty() && problem.isEmpty()) {
+            problem = Optional.of(
+                    RedisNumbers.isNumber(word)
+                            ? Units.refusal("score " + word + " does not fit into 64 bits with at most "
+                                    + Units.DECIMALS_MAX + " decimals")
+                            : refusal("value is not a valid float"));
         }
         return units.orElse(0L);
     }

@@ -147,7 +147,7 @@ final class SetCombination implements Plan<Leaderboards>, SetCopy.Copying {
 
     private Step<Leaderboards, Answer> read(int index) {
         if (index == sources.size()) {
-            return destination.read().then(found -> store(found.isUnowned() ? 0 : found.decimals()));
+            return destination.read().then(this::store);
         }
         KeySteps source = sources.get(index);
         return (isIntersection && index > 0 ? source.readAmong(List.copyOf(totals.keySet())) : source.read(left))
@@ -169,14 +169,20 @@ final class SetCombination implements Plan<Leaderboards>, SetCopy.Copying {
         return read(index + 1);
     }
 
-    private Step<Leaderboards, Answer> store(int decimals) {
+    private Step<Leaderboards, Answer> store(KeyState target) {
         totals.values().removeIf(total -> isIntersection && total.sources < sources.size());
+        int decimals = target.isUnowned()
+                ? totals.values().stream()
+                        .mapToInt(total -> Units.needed(total.score))
+                        .max()
+                        .orElse(0)
+                : target.decimals();
         List<ReplaceMembers.Member> members = new ArrayList<>();
         for (Map.Entry<String, Total> total : totals.entrySet()) {
             BigDecimal score = total.getValue().score;
             Optional<Long> whole = Units.of(score, decimals);
             if (whole.isEmpty()) {
-                return Plan.done(RedisArguments.refusal(Units.misfit(score, decimals)));
+                return Plan.done(Units.refusal(Units.misfit(score, decimals)));
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }

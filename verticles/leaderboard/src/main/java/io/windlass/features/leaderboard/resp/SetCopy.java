@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyrules.StagingCommand;
+import io.windlass.features.leaderboard.score.Units;
 import io.windlass.features.leaderboard.staging.Formula;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -59,14 +60,26 @@ record SetCopy(KeySteps destination, Formula formula, Members target, List<Membe
                     source.leaderboard().map(Leaderboard::season).orElse(0L),
                     weights.get(i).scaleByPowerOfTen(-source.decimals()).toString()));
         }
-        int decimals = target.isOwned()
-                ? target.decimals()
-                : sources.stream().mapToInt(Members::decimals).max().orElse(0);
+        int decimals = target.isOwned() ? target.decimals() : decimals(sources, weights);
         boolean isAscending =
                 target.leaderboard().filter(Leaderboard::isAscending).isPresent();
         Formula formula = new Formula(
                 destination.tenant(), destination.key(), isAscending, decimals, operation, aggregate, operands);
         return Optional.of(new SetCopy(destination, formula, target, sources)).filter(SetCopy::needsStaging);
+    }
+
+    /** The decimals of the sources, and those that their weights were written with as far as all sums then fit. */
+    private static int decimals(List<Members> sources, List<BigDecimal> weights) {
+        int least = sources.stream().mapToInt(Members::decimals).max().orElse(0);
+        int most = least;
+        for (int i = 0; i < sources.size(); i++) {
+            most = Math.max(most, sources.get(i).decimals() + weights.get(i).scale());
+        }
+        BigDecimal bound = BigDecimal.ZERO;
+        for (int i = 0; most > least && i < sources.size(); i++) {
+            bound = bound.add(sources.get(i).magnitude().multiply(weights.get(i).abs()));
+        }
+        return Units.mostFor(bound, least, Math.min(most, Units.DECIMALS_MAX));
     }
 
     /** Only a staged set can give its decimals to a key, and keeps the names of its players. */
@@ -78,7 +91,9 @@ record SetCopy(KeySteps destination, Formula formula, Members target, List<Membe
                 ? sources.stream().mapToLong(Members::size).min().orElse(0) * sources.size()
                 : sources.stream().mapToLong(Members::size).sum();
         return read > (sources.size() <= FEW_SOURCES ? SMALL : SetCombination.LOCAL_MEMBERS_MAX)
-                || (target.isOwned() ? target.size() > SMALL || mayHaveNames() : formula.decimals() > 0);
+                || (target.isOwned()
+                        ? target.size() > SMALL || mayHaveNames()
+                        : sources.stream().anyMatch(one -> one.decimals() > 0));
     }
 
     private boolean mayHaveNames() {

@@ -98,8 +98,12 @@ final class SortedSetQuestions {
                 entries.addAll(members.read(0, members.size()));
                 Collections.reverse(entries);
             } else {
-                long end = options.cursor() == 0 ? Long.MAX_VALUE : options.cursor();
-                next = members.state().view().scan(members.leaderboard().orElseThrow(), end, options.count(), entries);
+                // A key that gains decimals gets new rows, so its scans begin again.
+                long units = (long) members.decimals() << Integer.SIZE;
+                long row = options.cursor() - units;
+                long end = row > 0 && row <= Integer.MAX_VALUE ? row : Long.MAX_VALUE;
+                row = members.state().view().scan(members.leaderboard().orElseThrow(), end, options.count(), entries);
+                next = row == 0 ? 0 : units + row;
             }
             return ScanOptions.answer(
                     next,

@@ -19,6 +19,7 @@ import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,8 +51,8 @@ public final class ScoreHistory implements Question<Leaderboards> {
     }
 
     /**
-     * Asks for one page of the reports behind a user's score, newest first. The list ends where the
-     * log does.
+     * Asks for one page of the reports behind a user's score, newest first. The list ends where the log does, or at a
+     * copy.
      *
      * @param season the ordinal of the season; empty for the current one
      * @param cursor its key has the season and the sequence of the last report
@@ -70,9 +71,9 @@ public final class ScoreHistory implements Question<Leaderboards> {
         private Finding<Leaderboards> resume(Leaderboard row) {
             return new Finding.Logged<>(
                     cursor.numbers().get(cursor.numbers().size() - 1),
-                    (state, event, moment) -> event instanceof ScoreEvent last && last.concerns(row, player)
-                            ? read(row, last.before(player), 0, new ArrayList<>())
-                            : new Finding.Found<>(NumberKey.FOREIGN));
+                    (state, event, moment) -> before(event, row, player)
+                            .map(held -> read(row, held, 0, new ArrayList<>()))
+                            .orElse(new Finding.Found<>(NumberKey.FOREIGN)));
         }
 
         private Finding<Leaderboards> read(Leaderboard row, Held held, long passed, List<Document> entries) {
@@ -88,9 +89,12 @@ public final class ScoreHistory implements Question<Leaderboards> {
                         if (passed >= cursor.offset()) {
                             entries.add(report(held.points(), state.decimals(row), moment));
                         }
-                        Held before = ((ScoreEvent) event).before(player);
-                        if (entries.size() < limit || before.isNothing()) {
-                            return read(row, before, passed + 1, entries);
+                        Optional<Held> before = before(event, row, player);
+                        if (before.isEmpty()) {
+                            return new Finding.Found<>(end.get());
+                        }
+                        if (entries.size() < limit || before.get().isNothing()) {
+                            return read(row, before.get(), passed + 1, entries);
                         }
 
                         String next = usesOffsets
@@ -101,6 +105,13 @@ public final class ScoreHistory implements Question<Leaderboards> {
                     },
                     Optional.of(end));
         }
+    }
+
+    /** The score before the event that has set one; empty if that score is a copy. */
+    private static Optional<Held> before(Event<Leaderboards> event, Leaderboard row, Player player) {
+        return event instanceof ScoreEvent own && own.concerns(row, player)
+                ? Optional.of(own.before(player))
+                : Optional.empty();
     }
 
     /** A report in the history of a score. */
@@ -147,7 +158,10 @@ public final class ScoreHistory implements Question<Leaderboards> {
     private Finding<Leaderboards> back(Leaderboard leaderboard, Held held) {
         if (!held.isNothing() && held.since() >= from.sequence()) {
             return new Finding.Logged<>(
-                    held.since(), (state, event, moment) -> back(leaderboard, ((ScoreEvent) event).before(player)));
+                    held.since(),
+                    (state, event, moment) -> before(event, leaderboard, player)
+                            .map(earlier -> back(leaderboard, earlier))
+                            .orElse(new Finding.Found<>(Answer.rejected(LeaderboardRejection.SCORE_WAS_COPIED))));
         }
         command =
                 new RevokeScores(player, leaderboard.season(), from.sequence(), reason, held, leaderboard.revokedAt());

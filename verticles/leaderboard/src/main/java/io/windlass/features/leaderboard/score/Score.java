@@ -16,7 +16,8 @@ import java.util.Arrays;
  * </pre>
  *
  * <p>The sequence is stored bitwise inverted for an externally ranked member, which the partition's
- * ranking leaves out. Otherwise its bit 62 says that the lowest score wins.
+ * ranking leaves out. Otherwise its bit 62 says that the lowest score wins. If bit 61 is set, bits 44 to 60 have the
+ * ordinal.
  *
  * @param member hash of leaderboard, season and user
  * @param points the score and sub-score
@@ -25,6 +26,7 @@ import java.util.Arrays;
  * @param userReference the user's id in the byte store
  * @param isOutside whether an external engine computes the rank
  * @param isAscending whether the lowest score wins
+ * @param ordinal orders the copies of scores that one event has set; 0 for a score that is no copy
  */
 public record Score(
         Id128 member,
@@ -33,7 +35,8 @@ public record Score(
         long season,
         long userReference,
         boolean isOutside,
-        boolean isAscending) {
+        boolean isAscending,
+        int ordinal) {
     public static final RowType<Score> ROWS = new Layout();
     public static final int FIRST = 2;
     public static final int SECOND = 3;
@@ -43,11 +46,36 @@ public record Score(
     /** The maximum number of seasons that a partition has at a time, over all leaderboards. */
     public static final long SEASONS_MAX = (1 << 24) - 1;
 
+    public static final int ORDINAL_MAX = (1 << 17) - 1;
+
     private static final long NEVER = 0;
+    private static final int ORDINAL_SHIFT = 44;
+    private static final long HAS_ORDINAL = 1L << 61;
     private static final long ASCENDING = 1L << 62;
 
     private static final int REFERENCE_BITS = 40;
     private static final long REFERENCE_MASK = (1L << REFERENCE_BITS) - 1;
+
+    /** The ordinal in the stored word {@code reachedAt}. */
+    public static int ordinal(long reachedAt) {
+        return reachedAt > NEVER && (reachedAt & HAS_ORDINAL) != 0
+                ? (int) (reachedAt >>> ORDINAL_SHIFT) & ORDINAL_MAX
+                : 0;
+    }
+
+    /** The stored word {@code reachedAt} without its ordinal. */
+    public static long withoutOrdinal(long reachedAt) {
+        return reachedAt ^ ordinalBits(ordinal(reachedAt));
+    }
+
+    private static long ordinalBits(int ordinal) {
+        return ordinal == 0 ? 0 : HAS_ORDINAL | (long) ordinal << ORDINAL_SHIFT;
+    }
+
+    /** Orders the scores that one event has set. */
+    public long tieBreak() {
+        return (long) ordinal << REFERENCE_BITS | userReference;
+    }
 
     /** Whether the stored word {@code reachedAt} marks a score that this partition ranks. */
     public static boolean isRankedHere(long reachedAt) {
@@ -92,7 +120,7 @@ public record Score(
 
     /** Returns a copy with the score {@code held}. */
     public Score having(Held held) {
-        return new Score(member, held.points(), held.since(), season, userReference, isOutside, isAscending);
+        return new Score(member, held.points(), held.since(), season, userReference, isOutside, isAscending, 0);
     }
 
     /** Extracts the season from the {@link #OWNERS} word. */
@@ -133,7 +161,7 @@ public record Score(
             words[at + FIRST] = row.points.first();
             words[at + SECOND] = row.points.second();
             long order = row.isAscending && row.isRanked() ? ASCENDING : 0;
-            words[at + REACHED_AT] = row.isOutside ? ~row.reachedAt : row.reachedAt | order;
+            words[at + REACHED_AT] = row.isOutside ? ~row.reachedAt : row.reachedAt | order | ordinalBits(row.ordinal);
             words[at + OWNERS] = row.season << REFERENCE_BITS | row.userReference;
         }
 
@@ -143,11 +171,12 @@ public record Score(
             return new Score(
                     new Id128(words[at], words[at + 1]),
                     new Points(words[at + FIRST], words[at + SECOND]),
-                    reachedAt < 0 ? ~reachedAt : reachedAt & ~ASCENDING,
+                    reachedAt < 0 ? ~reachedAt : withoutOrdinal(reachedAt) & ~ASCENDING,
                     season(words[at + OWNERS]),
                     userReference(words[at + OWNERS]),
                     reachedAt < 0,
-                    reachedAt >= ASCENDING);
+                    reachedAt >= ASCENDING,
+                    ordinal(reachedAt));
         }
     }
 }

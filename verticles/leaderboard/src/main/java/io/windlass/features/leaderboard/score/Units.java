@@ -1,7 +1,10 @@
 package io.windlass.features.leaderboard.score;
 
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -28,6 +31,21 @@ public final class Units {
                 .findFirst();
     }
 
+    /** The decimals that a number needs, or else all that a leaderboard can have. */
+    public static int needed(BigDecimal number) {
+        return Math.max(0, Math.min(DECIMALS_MAX, number.stripTrailingZeros().scale()));
+    }
+
+    /** The most decimals from {@code least} to {@code most} with which numbers up to {@code bound} fit. */
+    public static int mostFor(BigDecimal bound, int least, int most) {
+        int decimals = most;
+        while (decimals > least
+                && of(bound.setScale(0, RoundingMode.UP), decimals).isEmpty()) {
+            decimals--;
+        }
+        return decimals;
+    }
+
     /** The reason why a number has no units. */
     public static String misfit(BigDecimal number, int decimals) {
         return misfit(number.stripTrailingZeros().toPlainString(), decimals);
@@ -38,6 +56,11 @@ public final class Units {
                 + (decimals == 0
                         ? " is not a 64-bit integer"
                         : " does not fit into 64 bits with " + decimals + " decimals");
+    }
+
+    /** The refusal of a score that Redis would take, and a key cannot hold. */
+    public static Malformed refusal(String detail) {
+        return new Malformed(FieldType.INVALID_FIELD, "score", detail);
     }
 
     public static void write(DocumentWriter out, String name, long units, int decimals) {

@@ -10,9 +10,11 @@ public final class ClosedSeasons implements RowFollower {
     private static final int ENTRY_BYTES = 104;
 
     private final TreeMap<Long, ClosedSeason> byChange = new TreeMap<>();
+    private long changes;
 
     @Override
     public void leaves(int row, long[] words, int at) {
+        changes++;
         byChange.remove(ClosedSeason.ROWS.read(words, at).changedAt());
     }
 
@@ -27,6 +29,11 @@ public final class ClosedSeasons implements RowFollower {
         return byChange.tailMap(sequence, false).values().stream()
                 .filter(one -> isFinal.test(one.season()))
                 .findFirst();
+    }
+
+    /** The number of seasons that were corrected or deleted. */
+    public long changes() {
+        return changes;
     }
 
     @Override

@@ -1,11 +1,15 @@
 package io.windlass.features.leaderboard.spread;
 
 import io.windlass.base.wire.Decimals;
+import io.windlass.features.leaderboard.archive.RankKey;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Standings;
 import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.kernel.feature.FinalFile;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -32,14 +36,27 @@ public final class FinalStandings implements FinalFile {
     private final Leaderboard leaderboard;
     private final String subject;
 
-    /** The index of the next entry, or -1 until the header line is written. */
-    private int place = -1;
+    private boolean hasHead;
+    private int next;
+
+    /** The key of the last line. Places would shift when a player is erased meanwhile. */
+    private Optional<RankKey> last = Optional.empty();
 
     public FinalStandings(Leaderboards state, ClosedSeason closed) {
         this.state = state;
         this.closed = closed;
         this.leaderboard = state.leaderboard(closed.leaderboard()).in(closed.season(), Leaderboard.NEVER);
         this.subject = fileName();
+    }
+
+    /** Whether a file's subject names a season that still exists. */
+    public static boolean exist(Leaderboards state, String subject) {
+        return Optional.of(subject.split("-", 2)[0])
+                .filter(number -> number.matches("[0-9]{1,9}"))
+                .flatMap(number -> state.past.closed(Long.parseLong(number)))
+                .filter(season -> !state.leaderboard(season.leaderboard()).isDeleted())
+                .filter(season -> new FinalStandings(state, season).subject.equals(subject))
+                .isPresent();
     }
 
     @Override
@@ -52,12 +69,17 @@ public final class FinalStandings implements FinalFile {
         return subject;
     }
 
-    /** The season number makes the file name unique within the partition. */
+    /** The season number makes the file name unique within the partition. A later split changes its players. */
     private String fileName() {
         String id = NO_FILE_NAME.matcher(state.idOf(leaderboard)).replaceAll("_");
         String start = id.substring(0, Math.min(id.length(), ID_CHARS_MAX));
         int ordinal = state.season(closed.season()).ordinal();
-        return closed.season() + "-" + start + "-" + ordinal + ".tsv";
+        String split = state.forks
+                .newest()
+                .filter(fork -> leaderboard.rules().isSpread() && fork.sequence() > closed.changedAt())
+                .map(fork -> "-split" + fork.sequence())
+                .orElse("");
+        return closed.season() + split + "-" + start + "-" + ordinal + ".tsv";
     }
 
     @Override
@@ -67,20 +89,30 @@ public final class FinalStandings implements FinalFile {
 
     @Override
     public String next() {
-        if (place < 0) {
-            place = 0;
+        if (!hasHead) {
+            hasHead = true;
             return HEAD;
         }
-        if (state.numbered(leaderboard.number()).isEmpty()) {
+        if (!exist(state, subject)) {
             return "";
         }
         StringBuilder lines = new StringBuilder();
-        for (Entry entry : state.standings(leaderboard).read(leaderboard, place, LINES)) {
+        Standings standings = state.standings(leaderboard);
+        int from = last.map(key -> next <= standings.size(leaderboard)
+                                && standings.keyAt(leaderboard, next - 1).equals(key)
+                        ? next
+                        : standings.placeAfter(leaderboard, key))
+                .orElse(0);
+        List<Entry> entries = standings.read(leaderboard, from, LINES);
+        if (!entries.isEmpty()) {
+            last = Optional.of(standings.keyAt(leaderboard, from + entries.size() - 1));
+            next = from + entries.size();
+        }
+        for (Entry entry : entries) {
             lines.append(entry.rank()).append('\t').append(entry.user()).append('\t');
             lines.append(Decimals.shortest(entry.points().first(), entry.decimals()))
                     .append('\t');
             lines.append(entry.points().second()).append('\n');
-            place++;
         }
         return lines.toString();
     }

@@ -108,12 +108,13 @@ public final class SpreadFollower implements Follower<Leaderboards> {
     }
 
     private Step<Leaderboards, Answer> look(List<Version> now) {
-        if (top.isPresent() && now.get(0).leaderboard() != seen(0).leaderboard()) {
+        boolean isHidden = SpreadNames.isHidden(request);
+        if (top.isPresent() && (isHidden || now.get(0).leaderboard() != seen(0).leaderboard())) {
             news.add(LeaderboardDocuments.gone());
             top = Optional.empty();
             standing = Optional.empty();
         }
-        if (now.get(0).leaderboard() == 0) {
+        if (isHidden || now.get(0).leaderboard() == 0) {
             return Plan.done(Plan.OK);
         }
         SpreadRanks ranks = new SpreadRanks(request, Optional.empty(), now.size());

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.spread;
 
+import io.windlass.features.leaderboard.board.BoardMarks;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
@@ -45,6 +46,9 @@ public final class SpreadRanks {
     /** The plan of a query on the request's leaderboard in {@code season}, by default the current one. */
     public static Plan<Leaderboards> plan(
             Request request, Optional<Long> season, Function<SpreadRanks, Step<Leaderboards, Document>> steps) {
+        if (SpreadNames.isHidden(request)) {
+            return partitions -> Plan.refuse(BoardMarks.UNREADABLE);
+        }
         return partitions -> steps.apply(new SpreadRanks(request, season, partitions))
                 .<Answer>map(Answer::done)
                 .recover(why -> why.equals(SpreadQuery.DIVIDING)

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.spread;
 
+import io.windlass.features.leaderboard.board.BoardMarks;
 import io.windlass.features.leaderboard.board.BoardOptions;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardCommand;
@@ -59,6 +60,7 @@ public final class SpreadWrites {
             BoardCommand.CreateLeaderboard creation,
             List<Long> bounds,
             BoardOptions options,
+            BoardMarks marks,
             int partitions) {
         return Plan.read(Route.at(0), new ReadNumber())
                 .then(lowest -> Plan.submit(
@@ -67,7 +69,8 @@ public final class SpreadWrites {
                                 creation,
                                 Optional.of(new RangeCommand.OpenRanges(
                                         creation, new Ranges.Division(bounds, lowest, partitions), Optional.empty())),
-                                options)));
+                                options,
+                                marks)));
     }
 
     /**

@@ -94,13 +94,20 @@ public record Formula(
                 .toList();
     }
 
-    /** The score of a user, from the rows of members; empty if the result lacks the user. */
-    Optional<BigDecimal> score(String user, Function<Id128, Optional<Score>> rows) {
+    /** The rows that the sources have of a user, in the order of the operands. */
+    List<Optional<Score>> rows(String user, Function<Id128, Optional<Score>> rows) {
+        return operands.stream()
+                .map(operand -> rows.apply(operand.member(user)))
+                .toList();
+    }
+
+    /** The score of a user with these {@link #rows}; empty if the result lacks the user. */
+    Optional<BigDecimal> score(List<Optional<Score>> rows) {
         List<BigDecimal> terms = new ArrayList<>();
-        for (Operand operand : operands) {
-            Optional<Score> row = rows.apply(operand.member(user));
-            if (row.isPresent()) {
-                terms.add(BigDecimal.valueOf(row.get().points().first()).multiply(new BigDecimal(operand.factor)));
+        for (int i = 0; i < rows.size(); i++) {
+            if (rows.get(i).isPresent()) {
+                terms.add(BigDecimal.valueOf(rows.get(i).get().points().first())
+                        .multiply(new BigDecimal(operands.get(i).factor)));
             } else if (operation == Operation.INTERSECTION) {
                 return Optional.empty();
             }

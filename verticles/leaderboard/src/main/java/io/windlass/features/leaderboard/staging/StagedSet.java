@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -14,8 +15,15 @@ import java.util.Optional;
  * @param filledAt the sequence of its newest step, at which its scores count as reached
  * @param untilNanos the time at which it is discarded, unless a step comes first
  * @param problem the reason why the formula has no result
+ * @param ordinal that of the last score that a step has copied with the order of its ties; else 0
  */
-public record StagedSet(long season, Formula formula, long filledAt, long untilNanos, Optional<String> problem) {
+public record StagedSet(
+        long season,
+        Formula formula,
+        long filledAt,
+        long untilNanos,
+        Optional<String> problem,
+        @Since(6) int ordinal) {
     public static final int FORMAT = 5;
 
     static final RecordTable<Long, StagedSet> ROWS =
@@ -29,10 +37,14 @@ public record StagedSet(long season, Formula formula, long filledAt, long untilN
     }
 
     StagedSet renewed(Moment step) {
-        return new StagedSet(season, formula, step.sequence(), step.timeNanos() + LEASE_NANOS, problem);
+        return new StagedSet(season, formula, step.sequence(), step.timeNanos() + LEASE_NANOS, problem, ordinal);
     }
 
     StagedSet failed(String why) {
-        return new StagedSet(season, formula, filledAt, untilNanos, Optional.of(why));
+        return new StagedSet(season, formula, filledAt, untilNanos, Optional.of(why), ordinal);
+    }
+
+    StagedSet after(int last) {
+        return new StagedSet(season, formula, filledAt, untilNanos, problem, last);
     }
 }

@@ -16,6 +16,7 @@ import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -41,6 +42,14 @@ public final class StagedSets {
     /** The score of a user, if the set has the user, or the reason why the formula has no result. */
     public record Computed(Optional<Long> units, Optional<String> problem) {}
 
+    /**
+     * A score with its place among equal ones.
+     *
+     * @param reachedAt the sequence at which the user's sources last changed
+     * @param ordinal see {@link Score}
+     */
+    public record Copied(Computed score, long reachedAt, int ordinal) {}
+
     /** The staged sets that read a season. */
     record Dependents(long season, List<Long> sets) {
         static final RecordTable<Long, Dependents> ROWS =
@@ -65,7 +74,7 @@ public final class StagedSets {
 
     /** This and the other changes are called by events only. */
     public void begin(long season, Formula formula, Moment moment) {
-        sets.put(new StagedSet(season, formula, 0, 0, Optional.empty()).renewed(moment));
+        sets.put(new StagedSet(season, formula, 0, 0, Optional.empty(), 0).renewed(moment));
         for (long source : formula.seasons()) {
             dependents.put(new Dependents(
                     source,
@@ -109,29 +118,65 @@ public final class StagedSets {
         for (long season : dependentsOf(row.season())) {
             StagedSet set = sets.get(season);
             String user = new String(texts.get(row.userReference()), StandardCharsets.UTF_8);
-            store(set, user, compute(set.formula(), user));
+            Copied copied = copy(set.formula(), set.formula().rows(user, this::read), 0);
+            store(set, user, set.ordinal() == 0 ? new Copied(copied.score, set.filledAt(), 0) : copied);
         }
     }
 
-    /** The score that the sources now yield for a user. It changes nothing. */
-    public Computed compute(Formula formula, String user) {
+    /** The scores that the sources now yield for users in the order of their ranks. It changes nothing. */
+    public List<Copied> copy(StagedSet set, Formula formula, List<String> users) {
+        List<Copied> all = new ArrayList<>();
+        // The ties of one event may continue those of the last step. They are far fewer than the ordinals.
+        int ordinal = set.ordinal() < Score.ORDINAL_MAX / 2 ? set.ordinal() : 0;
+        Optional<Held> before = Optional.empty();
+        for (String user : users) {
+            List<Optional<Score>> rows = formula.rows(user, this::read);
+            Optional<Held> held =
+                    rows.stream().flatMap(Optional::stream).findFirst().map(Score::held);
+            ordinal = all.isEmpty() || held.equals(before) ? ordinal + 1 : 1;
+            before = held;
+            all.add(copy(formula, rows, ordinal));
+        }
+        return all;
+    }
+
+    private Copied copy(Formula formula, List<Optional<Score>> rows, int ordinal) {
+        long reachedAt = 0;
+        for (Optional<Score> row : rows) {
+            reachedAt = Math.max(reachedAt, row.isPresent() ? row.get().reachedAt() : 0);
+        }
+        return new Copied(compute(formula, rows), reachedAt, ordinal);
+    }
+
+    private Computed compute(Formula formula, List<Optional<Score>> rows) {
         if (formula.operation() == Formula.Operation.MOVE
-                && hasMoreThanScore(formula.operands().get(0), user)) {
+                && hasMoreThanScore(formula.operands().get(0), rows.get(0))) {
             return new Computed(Optional.empty(), Optional.of(MORE_THAN_SCORES));
         }
-        Optional<BigDecimal> score = formula.score(user, this::read);
+        Optional<BigDecimal> score = formula.score(rows);
         Optional<Long> units = score.flatMap(number -> Units.of(number, formula.decimals()));
         return new Computed(
                 units, score.filter(any -> units.isEmpty()).map(number -> Units.misfit(number, formula.decimals())));
     }
 
-    public void store(StagedSet set, String user, Computed score) {
-        score.problem.ifPresent(why -> sets.put(set.failed(why)));
-        Optional<Long> units = score.units;
+    /** Stores the scores of a step. Those without an ordinal stem from format 5. */
+    public void fill(long season, List<String> users, List<Copied> copies) {
+        if (!copies.isEmpty()) {
+            sets.put(sets.get(season).after(copies.get(copies.size() - 1).ordinal));
+        }
+        StagedSet set = sets.get(season);
+        for (int i = 0; i < copies.size(); i++) {
+            store(set, users.get(i), copies.get(i));
+        }
+    }
+
+    private void store(StagedSet set, String user, Copied copied) {
+        copied.score.problem.ifPresent(why -> sets.put(set.failed(why)));
+        Optional<Long> units = copied.score.units;
         Id128 member = set.member(user);
         Optional<Score> old = scores.find(Key.of(member));
         if (old.isPresent() || units.isPresent()) {
-            Held held = units.map(first -> new Held(new Points(first, 0), set.filledAt()))
+            Held held = units.map(first -> new Held(new Points(first, 0), copied.reachedAt))
                     .orElse(Held.NOTHING);
             long reference =
                     old.map(Score::userReference).orElseGet(() -> texts.add(user.getBytes(StandardCharsets.UTF_8)));
@@ -142,15 +187,15 @@ public final class StagedSets {
                     set.season(),
                     reference,
                     false,
-                    set.formula().isAscending());
+                    set.formula().isAscending(),
+                    units.isPresent() ? copied.ordinal : 0);
             scores.put(row);
             changed(row);
         }
     }
 
-    private boolean hasMoreThanScore(Formula.Operand source, String user) {
-        return read(source.member(user))
-                .filter(row -> row.points().second() != 0 || hasTexts.test(source.name(), row))
+    private boolean hasMoreThanScore(Formula.Operand source, Optional<Score> score) {
+        return score.filter(row -> row.points().second() != 0 || hasTexts.test(source.name(), row))
                 .isPresent();
     }
 

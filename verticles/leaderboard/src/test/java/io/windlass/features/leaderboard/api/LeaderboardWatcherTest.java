@@ -34,7 +34,8 @@ class LeaderboardWatcherTest {
     private static final Player ME = Player.of(0, "chess", "me");
 
     private final LiveRun<Leaderboards> live = new LiveRun<>(new LeaderboardFeature());
-    private final Watcher<Leaderboards> watcher = new LeaderboardWatcher(ME.leaderboardName(), Optional.of(ME));
+    private final Watcher<Leaderboards> watcher =
+            new LeaderboardWatcher(ME.leaderboardName(), Optional.of(ME), Optional::empty);
 
     @BeforeEach
     void open() {

@@ -38,7 +38,8 @@ class ScoreHandlesTest {
         packed.adapt(new SharedTable.Source() {
             @Override
             public <T extends SharedTable> T shared(Class<T> type) {
-                return type.cast(new SpreadNames(2, Set.of(), Set.of(), List.of(), Optional.of(rule), List.of()));
+                return type.cast(
+                        new SpreadNames(2, Set.of(), Set.of(), List.of(), Optional.of(rule), List.of(), List.of()));
             }
         });
         return IntStream.range(0, PARTITIONS)

@@ -125,9 +125,9 @@ class DecimalScoresTest {
                 "ZINCRBY race 0.2 c | 0.3",
                 "ZINCRBY race 1 c | 1.1",
                 "ZADD race INCR 61.299999999999997 d | 61.3",
-                "ZADD race 1.255 d | score 1.255 does not fit into 64 bits with 2 decimals",
-                "ZADD z 1.5 a | score 1.5 is not a 64-bit integer: create the key over HTTP with decimals",
-                "ZADD race 92233720368547759 d | The score would exceed 64 bits",
+                "ZADD race 1.255 d | invalid-field score",
+                "ZADD z 1 a;ZINCRBY z 0.5 a;ZINCRBY z 0.25 a | 1; 1.5; 1.75",
+                "ZADD race 92233720368547759 d | score-out-of-range {}",
                 "ZMSCORE race a b | 61.25 61",
                 "ZCOUNT race (61 61.25 | 1",
                 "ZCOUNT race 1e-999999999 61.249 | 2",
@@ -136,7 +136,7 @@ class DecimalScoresTest {
                 "ZSCAN race 0 | 0 c 0.1 b 61 a 61.25",
                 "ZADD z 2 a;ZUNIONSTORE z 2 z race;ZSCORE z a;EXPIRE z 9 | 1; 3; 63.25; 1",
                 "ZADD z 1 a;ZINTERSTORE race 2 z race WEIGHTS 0.5 2;ZSCORE race a | 1; 1; 123",
-                "ZUNIONSTORE z 1 race WEIGHTS 0.5;EXISTS z | score 30.625 does not fit into 64 bits with 2 decimals; 0",
+                "ZUNIONSTORE z 1 race WEIGHTS 0.5;ZSCORE z a | 3; 30.625",
                 "HSET z f v;RENAME race z;ZSCORE z a;EXISTS race | 1; OK; 61.25; 0"
             })
     void theRedisPortKnowsTheDecimals(String lines, String replies) {

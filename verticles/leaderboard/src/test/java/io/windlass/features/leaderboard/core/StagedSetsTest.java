@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.keyrules.StagingCommand;
-import io.windlass.features.leaderboard.staging.StagedSets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.contract.FeatureContract;
@@ -73,6 +72,14 @@ class StagedSetsTest {
     }
 
     @Test
+    void aLogOfFormat5CopiesWithItsOwnEvents() {
+        load("a", 0);
+        boards.group().partitions().get(0).fallBack(true);
+
+        assertEquals(SIZE + "; 14", boards.exec("ZUNIONSTORE sum 2 a a", "ZSCORE sum u7"));
+    }
+
+    @Test
     void aSmallDestinationKeepsTheNamesOfItsPlayers() {
         boards.open("order", "desc");
         boards.call("POST", "/scores", "user", "ann", "score", 5L, "name", "Ann");
@@ -129,7 +136,8 @@ class StagedSetsTest {
         load("a", SIZE);
         assertEquals("1; OK; 100; 0", boards.exec("EXPIRE a 100", "RENAME a race", "TTL race", "EXISTS a"));
         boards.call("POST", "/scores", "user", "u9", "delta", 0L, "name", "Ann");
-        assertEquals(StagedSets.MORE_THAN_SCORES + "; 0", boards.exec("RENAME race a", "EXISTS a"));
+        assertEquals("invalid-field score", boards.exec("RENAME race a", "DEL race"));
+        assertEquals("0; 1", boards.exec("EXISTS a", "EXISTS race"));
     }
 
     @ParameterizedTest

@@ -162,7 +162,7 @@ class KeyspaceTest {
         send("ZADD z " + words(1_000, i -> i + " u" + i));
         assertEquals(count(1_000), send("ZUNIONSTORE u 300" + " z".repeat(300)));
         assertTrue(send("ZUNIONSTORE u 301" + " z".repeat(301)).contains("at most 300000"));
-        assertTrue(send("ZUNIONSTORE u 1 z WEIGHTS 0.5").contains("not a 64-bit integer"));
+        assertTrue(send("ZUNIONSTORE u 1 z WEIGHTS 1e-10").contains("does not fit"));
         assertEquals("DONE {\"score\":900}", send("ZSCORE u u3"));
     }
 

@@ -1,7 +1,6 @@
 package io.windlass.features.leaderboard.resp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
@@ -10,7 +9,6 @@ import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
@@ -217,10 +215,7 @@ class RunBatchTest {
                         "POST /v1/leaderboards/{id}/scores", "id", HERE + "k", "user", "a", "delta", 1L, field, value))
                 .startsWith("DONE"));
 
-        exec("RENAME @k @l");
-        assertTrue(assertInstanceOf(Malformed.class, served.get(0).answer())
-                .detail()
-                .contains("RENAME cannot move"));
+        assertEquals("invalid-field score", exec("RENAME @k @l", "DEL @k"));
 
         assertEquals("2 1 1 2", exec("ZCARD @k", "ZCARD @l", "RENAMENX @bare @new", "ZUNIONSTORE @l 1 @k"));
     }

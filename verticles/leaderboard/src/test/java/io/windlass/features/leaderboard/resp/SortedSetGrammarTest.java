@@ -55,7 +55,7 @@ class SortedSetGrammarTest {
                 "ZADD b 1 a 2 | syntax error",
                 "ZADD b x a | value is not a valid float",
                 "ZADD b nan a | value is not a valid float",
-                "ZADD b inf a | score inf is not a 64-bit integer",
+                "ZADD b inf a | score inf does not fit into 64 bits with at most 9 decimals",
                 "ZADD b NX XX 1 a | XX and NX options at the same time are not compatible",
                 "ZADD b INCR 1 a 2 b | INCR option supports a single increment-element pair",
                 "ZINCRBY b 1 a b | wrong number of arguments for 'zincrby' command",

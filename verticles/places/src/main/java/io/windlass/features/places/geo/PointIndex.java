@@ -1,4 +1,4 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
 import java.util.List;
 

@@ -1,12 +1,16 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.base.geo.CircleSearch.Found;
-import io.windlass.base.geo.CircleSearch.Members;
-import io.windlass.base.geo.CircleSearch.Start;
-import io.windlass.base.geo.CircleSearch.Visit;
+import io.windlass.base.geo.Centre;
+import io.windlass.base.geo.Coordinates;
+import io.windlass.base.geo.Places;
+import io.windlass.base.geo.Sphere;
+import io.windlass.features.places.geo.CircleSearch.Found;
+import io.windlass.features.places.geo.CircleSearch.Members;
+import io.windlass.features.places.geo.CircleSearch.Start;
+import io.windlass.features.places.geo.CircleSearch.Visit;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;

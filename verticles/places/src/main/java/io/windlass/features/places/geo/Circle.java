@@ -1,5 +1,9 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
+import io.windlass.base.geo.Cell;
+import io.windlass.base.geo.Coordinates;
+import io.windlass.base.geo.Geohash;
+import io.windlass.base.geo.Sphere;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,8 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
+import io.windlass.base.geo.Cell;
+import io.windlass.base.geo.Centre;
+import io.windlass.base.geo.Sphere;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

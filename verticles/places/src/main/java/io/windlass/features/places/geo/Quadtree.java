@@ -1,5 +1,7 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
+import io.windlass.base.geo.Cell;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,7 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
+import io.windlass.base.geo.Coordinates;
+import io.windlass.base.geo.TimeZoneMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

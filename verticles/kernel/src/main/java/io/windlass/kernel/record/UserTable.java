@@ -1,6 +1,7 @@
-package io.windlass.kernel.endpoint;
+package io.windlass.kernel.record;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.SharedTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,9 +10,13 @@ import java.util.Optional;
  * The records of end users as the ports read them. Immutable.
  *
  * @param parts the records by their keys; a change copies only one part
+ * @param settings those of the tenants that have changed theirs
  */
-public record UserTable(long number, List<Map<Id128, User>> parts) implements SharedTable {
-    public static final UserTable EMPTY = new UserTable(0, List.of(Map.of()));
+public record UserTable(
+        long number,
+        List<Map<Id128, User>> parts,
+        @Since(UserSettings.FORMAT) List<UserSettings> settings) implements SharedTable {
+    public static final UserTable EMPTY = new UserTable(0, List.of(Map.of()), List.of());
 
     /** The name of the record whose sign-out holds for all users of its tenant. */
     public static final String EVERYONE = "";

@@ -1,4 +1,8 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
+
+import io.windlass.base.geo.Cell;
+import io.windlass.base.geo.Coordinates;
+import io.windlass.base.geo.Geohash;
 
 /**
  * The places between two meridians and two parallels, edges included, in the steps of {@link

@@ -1,5 +1,6 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
+import io.windlass.base.geo.Cell;
 import java.util.List;
 
 /** The points of an index that lie in one cell: the unit that a search visits. */

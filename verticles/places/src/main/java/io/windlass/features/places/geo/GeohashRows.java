@@ -1,6 +1,9 @@
-package io.windlass.base.geo;
+package io.windlass.features.places.geo;
 
 import io.windlass.base.collect.RankTree;
+import io.windlass.base.geo.Cell;
+import io.windlass.base.geo.Geohash;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 
