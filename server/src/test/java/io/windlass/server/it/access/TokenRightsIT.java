@@ -113,6 +113,16 @@ class TokenRightsIT {
     }
 
     @Test
+    void aScoreThatReplacesATotalGetsAWarning() {
+        board("sum", "");
+
+        send(key, "POST " + BOARDS + "/sum/scores", "{'user':'42','delta':5}").has("/warning", "");
+        assertTrue(send(key, "POST " + BOARDS + "/sum/scores", "{'user':'42','score':5}")
+                .at("/warning")
+                .contains("delta"));
+    }
+
+    @Test
     void aMarkDoesNotTakeTheExpiryOfAKey() throws IOException {
         redis("ZADD day 1 42", "EXPIRE day 900");
 

@@ -24,6 +24,7 @@ class RespSessionTest implements RespSession.Line {
     @Test
     void repliesKeepTheOrderOfTheRequests() {
         RespSession session = session(new Callers(List.of(), () -> Quota.UNLIMITED));
+        readsOwnCopy(session);
         // given changes and questions that come at once
         say(session, "NOTE a", "note b", "PING", "LOOK c", "LOOK", "NOTE d");
         assertEquals(List.of("change 2"), runs.runs());
@@ -129,9 +130,16 @@ class RespSessionTest implements RespSession.Line {
         assertEquals("+PONG +OK (end)", said());
     }
 
+    /** Such a session asks for its own position, which the runs show. */
+    private void readsOwnCopy(RespSession session) {
+        say(session, "READONLY");
+        assertEquals("+OK ", said());
+    }
+
     @Test
     void questionsThatTakeLongAreAskedInParts() {
         RespSession session = session(new Callers(List.of(), () -> Quota.UNLIMITED));
+        readsOwnCopy(session);
         // given a run of which the first question is answered while the client does not read
         say(session, "LOOK a", "LOOK b", "LOOK c", "PING");
         isFull = true;

@@ -92,19 +92,26 @@ public record Scored(
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
+        return Answer.done(new LeaderboardDocuments.Reported(userOf(state), after, report.decimals(), moment, false));
+    }
+
+    /** Like the rank, the warning tells of the leaderboard as it is now. */
+    @Override
+    public Answer settled(Leaderboards committed, Answer answer) {
         boolean hasReplacedTotal = !report.isChange()
                 && !before.isNothing()
-                && state.numbered(leaderboard)
+                && committed
+                        .numbered(leaderboard)
                         .map(row -> row.rules().operator())
                         .filter(operator -> operator == Operator.INCR || operator == Operator.DECR)
                         .isPresent();
-        return Answer.done(
-                new LeaderboardDocuments.Reported(userOf(state), after, report.decimals(), moment, hasReplacedTotal));
-    }
-
-    @Override
-    public Answer settled(Leaderboards committed, Answer answer) {
-        return committed.view().ranked(answer, leaderboard, member);
+        Answer warned = hasReplacedTotal
+                        && answer instanceof Answer.Accepted accepted
+                        && accepted.document() instanceof LeaderboardDocuments.Reported told
+                ? Answer.done(
+                        new LeaderboardDocuments.Reported(told.user(), after, told.decimals(), told.moment(), true))
+                : answer;
+        return committed.view().ranked(warned, leaderboard, member);
     }
 
     @Override
