@@ -158,7 +158,7 @@ class ScrapeIT {
         for (String path : List.of(CONFIG, "/v1/scrapes", "/v1/alert-entries/0", "/api/v1/targets")) {
             assertFalse(http.get(path).expect(200).json().toString().contains("hush"), path);
         }
-        String pods = "scrape_configs: [{job_name: pods, kubernetes_sd_configs: [{role: pod}]}]";
+        String pods = "scrape_configs: [{job_name: pods, scrape_interval: 1s, kubernetes_sd_configs: [{role: pod}]}]";
         assertTrue(upload(http, "", pods)
                 .expect(400)
                 .at("/detail")

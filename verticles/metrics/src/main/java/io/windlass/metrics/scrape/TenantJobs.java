@@ -63,8 +63,10 @@ final class TenantJobs {
         parsed.values().forEach(one -> one.jobs().forEach(job -> jobs.put(job.name(), job)));
         followed.keySet().retainAll(jobs.keySet());
         // A job may go on under another name.
-        long longest =
-                jobs.values().stream().mapToLong(ScrapeJob::intervalMillis).reduce(0, Math::max);
+        long longest = jobs.values().stream()
+                .filter(job -> !job.equals(followed.get(job.name())))
+                .mapToLong(ScrapeJob::intervalMillis)
+                .reduce(0, Math::max);
         for (String name : List.copyOf(pools.keySet())) {
             if (!jobs.containsKey(name)) {
                 pools.remove(name).stop(isHandedOver, longest);
