@@ -415,6 +415,13 @@ groups:
           summary: "The group {{ $labels.group }} has dead letters in {{ $labels.topic }}"
           description: "GET /v1/topics/TOPIC/dead-letters shows the reasons. Redrive or delete them."
 
+      - alert: WindlassMessagesExpired
+        expr: sum by (tenant, topic, group) (windlass_queue_expired_messages) > sum by (tenant, topic, group) (min_over_time(windlass_queue_expired_messages[1h]))
+        labels: {severity: ticket}
+        annotations:
+          summary: "Messages of {{ $labels.topic }} were deleted before the group {{ $labels.group }} had finished them"
+          description: "Unless the topic was purged on purpose, send them again, and add consumers or raise its retention."
+
       - alert: WindlassNotificationsFail
         expr: increase(windlass_notifications_failed_total[15m]) > 2
         labels: {severity: page}

@@ -23,7 +23,9 @@ export function may(wanted) {
     if (own !== '' && own !== system) return false;
     if (system === 'keys') return allowed === 'operate' || (own === system && allowed === action);
     if (allowed === 'score') return system === 'leaderboards' && action === 'write';
-    return allowed === action && (name.length === 0 || name.join(':').startsWith(prefix.join(':')));
+    const shows = action === 'read' && allowed === 'view' && name.length === 0;
+    return (allowed === action || shows || (action === 'group' && allowed === 'read')) &&
+      (name.length === 0 || name.join(':').startsWith(prefix.join(':')));
   });
 }
 

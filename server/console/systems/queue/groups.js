@@ -46,7 +46,7 @@ function target({ topic, to, offset, time }, { partition, start_offset: start, e
 
 /** @param {string} group @param {string[]} topics */
 const reset = (group, topics) => action({
-  label: 'Reset offsets', grant: `queue:read:${group}`,
+  label: 'Reset offsets', grant: `queue:group:${group}`,
   about: `${group} continues at the new offsets: it gets earlier messages again, or skips messages. `
     + 'Stop its Kafka consumers first.',
   fields: [

@@ -2,6 +2,7 @@ package io.windlass.server;
 
 import io.windlass.server.admin.CheckVerb;
 import io.windlass.server.admin.ClusterVerbs;
+import io.windlass.server.admin.KafkaVerbs;
 import io.windlass.server.admin.KeysVerbs;
 import io.windlass.server.admin.NewKey;
 import io.windlass.server.admin.StatusVerb;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Spec;
             RestoreCommand.class,
             ReplayVerb.class,
             Import.class,
+            KafkaVerbs.class,
             Demo.class,
             Verbs.Await.class,
             Verbs.Completion.class,

@@ -2,6 +2,7 @@ package io.windlass.server.config;
 
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.GrantSystems;
+import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -27,6 +28,7 @@ public record Systems(Set<Name> on) {
             Stream.concat(ALL.words().stream(), Stream.of("alerts", "webhooks", "users", Grant.KEYS))
                     .toList(),
             List.of("wallet", "hotel", "leaderboards", "queue"),
+            List.of(Broker.VIEW, Broker.GROUP),
             "metrics:read");
 
     /** A system that can be switched off; its word is the one that grants use. */

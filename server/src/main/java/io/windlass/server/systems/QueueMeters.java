@@ -2,9 +2,11 @@ package io.windlass.server.systems;
 
 import static io.windlass.features.queue.QueueFigure.Kind.DEAD;
 import static io.windlass.features.queue.QueueFigure.Kind.DELAYED;
+import static io.windlass.features.queue.QueueFigure.Kind.EXPIRED;
 import static io.windlass.features.queue.QueueFigure.Kind.LAG;
 import static io.windlass.features.queue.QueueFigure.Kind.OLDEST;
 import static io.windlass.features.queue.QueueFigure.Kind.OPEN;
+import static io.windlass.features.queue.QueueFigure.Kind.UNCONSUMED;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -39,15 +41,15 @@ final class QueueMeters {
         this.queue = queue;
         this.registry = registry;
         gauge(LAG, "windlass_queue_lag_messages", "Undelivered and open messages of a group");
-        gauge(OLDEST, "windlass_queue_lag_seconds", "Age of the oldest message that counts as lag");
+        gauge(OLDEST, "windlass_queue_lag_seconds", "Age of the oldest message of the lag that is due");
         gauge(OPEN, "windlass_queue_open_messages", "Messages that are with a member, or set aside for the next one");
         gauge(DEAD, "windlass_queue_dead_letters", "Dead letters of a consumer group");
-        gauges.put(
-                DELAYED,
-                MultiGauge.builder("windlass_queue_delayed_messages")
-                        .description("Messages that wait for their deliver_at")
-                        .tags("tenant", "", "topic", "")
-                        .register(registry));
+        gauge(
+                EXPIRED,
+                "windlass_queue_expired_messages",
+                "Messages that were deleted before a group had finished them");
+        gauge(DELAYED, "windlass_queue_delayed_messages", "Messages that wait for their deliver_at");
+        gauge(UNCONSUMED, "windlass_queue_unconsumed_messages", "Messages of a topic that no consumer group reads");
     }
 
     private void gauge(Kind kind, String name, String help) {
@@ -55,8 +57,13 @@ final class QueueMeters {
                 kind,
                 MultiGauge.builder(name)
                         .description(help)
-                        .tags("tenant", "", "topic", "", "group", "")
+                        .tags(tags(kind, "", "", ""))
                         .register(registry));
+    }
+
+    private static Tags tags(Kind kind, String tenant, String topic, String group) {
+        Tags tags = Tags.of("tenant", tenant, "topic", topic);
+        return kind == DELAYED || kind == UNCONSUMED ? tags : tags.and("group", group);
     }
 
     /** Any thread. */
@@ -99,9 +106,8 @@ final class QueueMeters {
     }
 
     private MultiGauge.Row<?> row(QueueFigure figure) {
-        Tags tags = Tags.of("tenant", Integer.toString(figure.tenant()), "topic", figure.topic());
         return MultiGauge.Row.of(
-                figure.kind() == DELAYED ? tags : tags.and("group", figure.group()),
+                tags(figure.kind(), Integer.toString(figure.tenant()), figure.topic(), figure.group()),
                 () -> figure.kind() == OLDEST
                         ? Math.max(0, timeNanos.getAsLong() - values.getOrDefault(figure, Long.MAX_VALUE))
                                 / 1_000_000_000

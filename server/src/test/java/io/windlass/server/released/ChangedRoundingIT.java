@@ -94,8 +94,8 @@ class ChangedRoundingIT {
         accept("7").refused(2, "one of the partitions");
         accept("1").done();
         try (RunningServer node = start(build, 0).awaitReady()) {
-            // The ledger has logged its amounts, and a seller's payable is the balance there.
-            node.client().get(BALANCE).has("/payable", "29.44");
+            // The replay gives the seller 29.45 in its own sums, until its conversion takes the ledger's balance.
+            Await.untilAsserted(() -> node.client().get(BALANCE).has("/payable", "29.44"));
         }
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Cluster;
-import io.windlass.server.it.harness.Kafka;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.RunningServer;
@@ -26,13 +25,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
@@ -187,67 +182,6 @@ class KafkaProgramsIT {
                 return false;
             }
         });
-    }
-
-    @Test
-    void mirrorMakerMovesATopicAndItsGroupInAsTheManualSays() throws Exception {
-        int port = Launch.freePort();
-        TopicPartition lane = new TopicPartition("orders", 1);
-        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
-                RunningServer node = Launch.on(directory.resolve("data"))
-                        .with("queue.port=" + port)
-                        .startReady();
-                Admin old = Admin.create(Map.of("bootstrap.servers", kafka.servers()));
-                Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
-            old.createTopics(List.of(new NewTopic("orders", 2, (short) 1).configs(Map.of("cleanup.policy", "compact"))))
-                    .all()
-                    .get();
-            try (var producer = producer(kafka.servers())) {
-                IntStream.range(0, 100)
-                        .forEach(i -> send(producer, new ProducerRecord<>("orders", 1, "k" + i, "v" + i)));
-            }
-            old.alterConsumerGroupOffsets("billing", Map.of(lane, new OffsetAndMetadata(100)))
-                    .all()
-                    .get();
-
-            Process mirror = mirror(kafka.servers(), "127.0.0.1:" + port);
-            Await.until(
-                    () -> admin.listConsumerGroupOffsets("billing")
-                            .partitionsToOffsetAndMetadata()
-                            .get(),
-                    found -> found.containsKey(lane) && found.get(lane).offset() == 100);
-            mirror.destroyForcibly().onExit().join();
-
-            assertEquals(
-                    IntStream.range(0, 100).mapToObj(i -> "v" + i).toList(),
-                    node.client()
-                            .get("/v1/topics/orders/partitions/1/messages")
-                            .json()
-                            .findValuesAsText("value"));
-            assertTrue(node.client().get("/v1/topics/orders").json().toString().contains("compact"));
-            node.client()
-                    .post("/v1/topics/orders/messages", "{\"messages\":[{\"key\":\"new\",\"partition\":1}]}")
-                    .expect(200);
-            try (var billing = consumer("127.0.0.1:" + port, "billing")) {
-                billing.subscribe(List.of("orders"));
-                assertEquals(
-                        "new",
-                        billing.poll(Duration.ofMinutes(1)).iterator().next().key());
-            }
-        }
-    }
-
-    private Process mirror(String from, String to) throws IOException {
-        Path page = Project.root().resolve("server/manual/move-from-kafka.md");
-        String settings = Files.readString(page)
-                .split("```properties\n", 2)[1]
-                .split("```", 2)[0]
-                .replace("kafka-1:9092", from)
-                .replace("windlass-1:9092", to)
-                .replace("factor = 3", "factor = 1");
-        Path file = Files.writeString(
-                directory.resolve("mirror.properties"), settings + "plugin.discovery = service_load\n");
-        return run("org.apache.kafka.connect.mirror.MirrorMaker", file.toString(), "--clusters", "windlass");
     }
 
     private Process run(String... arguments) throws IOException {

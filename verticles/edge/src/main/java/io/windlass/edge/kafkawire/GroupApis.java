@@ -81,7 +81,7 @@ record GroupApis<S>(Desk<S> desk) {
                 .map(groups -> groups.stream()
                         .filter(group ->
                                 allows(asked.statesFilter(), group.phase()) && allows(asked.typesFilter(), TYPE))
-                        .filter(group -> call.may(Scope.READ, group.name()))
+                        .filter(group -> call.maySeeGroup(group.name()))
                         .map(GroupApis::listed)
                         .toList())
                 .map(new ListGroupsResponseData()::setGroups);

@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.ByteUtils;
 
 /** Decompresses records as Kafka's client does: gzip, snappy, lz4 and zstd. */
-public record RecordUnpacker(MemoryPool memory) implements Unpacker {
+public record RecordUnpacker(MemoryPool memory, UnpackedBatches cache, boolean isCaching) implements Unpacker {
     /** The buffers of Kafka's streams, and the window of gzip. */
     private static final int STREAM_BYTES = 128 << 10;
 
@@ -30,13 +30,26 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
     /** The place of the byte whose bits 4 to 6 give the size of blocks in an LZ4 frame. */
     private static final int LZ4_BLOCK_SIZE = 5;
 
+    public RecordUnpacker(MemoryPool memory) {
+        this(memory, new UnpackedBatches(memory), false);
+    }
+
     /** An unpacker outside the budget of a node, for tools. */
     public RecordUnpacker() {
         this(Unpacker.NONE.memory());
     }
 
     @Override
+    public Unpacker caching() {
+        return new RecordUnpacker(memory, cache, true);
+    }
+
+    @Override
     public InputStream open(int codec, ByteBuffer packed) {
+        return isCaching ? cache.open(codec, packed, () -> decompress(codec, packed)) : decompress(codec, packed);
+    }
+
+    private static InputStream decompress(int codec, ByteBuffer packed) {
         return Compression.of(CompressionType.forId(codec))
                 .build()
                 .wrapForInput(packed.duplicate(), RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING);

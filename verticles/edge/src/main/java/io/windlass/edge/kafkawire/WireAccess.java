@@ -2,9 +2,9 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -42,6 +42,10 @@ final class WireAccess {
             ApiKeys.ALTER_CONFIGS,
             ApiKeys.INCREMENTAL_ALTER_CONFIGS);
 
+    /** Requests that name a group, and leave it as it is. */
+    private static final Set<ApiKeys> LOOKS =
+            Set.of(ApiKeys.FIND_COORDINATOR, ApiKeys.OFFSET_FETCH, ApiKeys.DESCRIBE_GROUPS);
+
     private WireAccess() {}
 
     /** The error for a request that needs {@code usual}; {@link Errors#NONE} if it is allowed. */
@@ -50,12 +54,13 @@ final class WireAccess {
                 && call.data(FindCoordinatorRequestData.class).keyType() == CoordinatorType.TRANSACTION.id();
         Scope scope = isProducer ? Scope.WRITE : usual;
         Principal caller = call.principal();
+        boolean reads = caller.maySome(Broker.VIEW, Scope.READ) || caller.maySome(Broker.GROUP, Scope.READ);
         if (OF_EVERY_CLIENT.contains(call.key())) {
-            return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE).anyMatch(any -> caller.maySome(QUEUE, any))
+            return reads || caller.maySome(QUEUE, Scope.WRITE) || caller.maySome(QUEUE, Scope.OPERATE)
                     ? Errors.NONE
                     : Errors.CLUSTER_AUTHORIZATION_FAILED;
         }
-        if (!caller.maySome(QUEUE, scope)) {
+        if (scope == Scope.READ ? !reads : !caller.maySome(QUEUE, scope)) {
             return Errors.CLUSTER_AUTHORIZATION_FAILED;
         }
         if (caller.may(QUEUE, scope, "") || WITH_ANY_PREFIX.contains(call.key())) {
@@ -63,10 +68,16 @@ final class WireAccess {
         }
         List<String> groups = RequestNames.groups(call).toList();
         List<String> topics = RequestNames.topics(call).toList();
-        if (!groups.isEmpty() && !caller.may(QUEUE, scope, groups)) {
+        boolean isLook = scope == Scope.READ && LOOKS.contains(call.key());
+        if (!groups.stream()
+                .allMatch(name -> isLook
+                        ? call.maySeeGroup(name)
+                        : caller.may(scope == Scope.READ ? Broker.GROUP : QUEUE, scope, name))) {
             return Errors.GROUP_AUTHORIZATION_FAILED;
         }
-        boolean isAllowed = topics.isEmpty() ? !groups.isEmpty() : caller.may(QUEUE, scope, topics);
+        boolean isAllowed = topics.isEmpty()
+                ? !groups.isEmpty() || call.may(scope, "")
+                : topics.stream().allMatch(name -> call.may(scope, name));
         return isAllowed ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
 }

@@ -6,6 +6,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.spi.queue.Broker;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -47,9 +48,15 @@ final class WireCall {
         return session.caller().principal();
     }
 
-    /** Whether the key has {@code scope} for a topic, a group or a transactional id. */
+    /**
+     * Whether the key has {@code scope} for a topic, a group or a transactional id; for reading, whether it may look.
+     */
     boolean may(Scope scope, String name) {
-        return principal().may(WireAccess.QUEUE, scope, name);
+        return principal().may(scope == Scope.READ ? Broker.VIEW : WireAccess.QUEUE, scope, name);
+    }
+
+    boolean maySeeGroup(String group) {
+        return may(Scope.READ, group) || principal().may(Broker.GROUP, Scope.READ, group);
     }
 
     /** Whether the client may learn that a topic exists. */

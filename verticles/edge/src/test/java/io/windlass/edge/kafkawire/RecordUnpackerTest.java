@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.ports.MemoryPool;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.CompressionType;
@@ -63,5 +67,22 @@ class RecordUnpackerTest {
 
     private static ByteBuffer bytes(String hex) {
         return ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+    }
+
+    @Test
+    void aBatchIsUnpackedOnceAndTheCacheKeepsToItsPart() {
+        MemoryPool memory = new MemoryPool("batches", 80_000);
+        UnpackedBatches cache = new UnpackedBatches(memory);
+        List<Integer> unpacked = new ArrayList<>();
+        for (int size : List.of(4_000, 4_000, 4_001, 4_000, 4_002, 4_000, 4_001)) {
+            InputStream in = cache.open(1, ByteBuffer.allocate(4).putInt(0, size), () -> {
+                unpacked.add(size);
+                return new ByteArrayInputStream(new byte[size]);
+            });
+            assertEquals(size, ((ByteArrayInputStream) in).available());
+        }
+
+        assertEquals(List.of(4_000, 4_001, 4_002, 4_001), unpacked);
+        assertEquals(8_009, memory.used());
     }
 }

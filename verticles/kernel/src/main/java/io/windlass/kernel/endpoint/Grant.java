@@ -8,7 +8,8 @@ import java.util.stream.Stream;
  * A right of an API key, written {@code system:action[:prefix]}. A scope such as {@code read} is
  * the grant of its action in every system.
  *
- * @param system one of the {@link GrantSystems}, or {@link #EVERY_SYSTEM}
+ * @param system one of the {@link GrantSystems}, or {@link #EVERY_SYSTEM}. It may be a part of a system's {@code read},
+ *     which is written {@code system:part[:prefix]}
  * @param prefix the start of the names that the grant is for; empty for all names
  */
 public record Grant(String system, Scope action, String prefix) {
@@ -56,7 +57,14 @@ public record Grant(String system, Scope action, String prefix) {
     }
 
     private boolean isFor(String target) {
-        return system.isEmpty() || system.equals(target);
+        return system.isEmpty()
+                || system.equals(target)
+                || (target.startsWith(system) && target.startsWith(":", system.length()));
+    }
+
+    /** Whether it is a part of {@code read}. */
+    boolean isPart() {
+        return system.contains(":");
     }
 
     /** The text that {@link GrantSystems#read} parses. */
@@ -65,6 +73,6 @@ public record Grant(String system, Scope action, String prefix) {
             return action.word();
         }
         String word = (action == Scope.SCORE ? Scope.WRITE : action).word();
-        return system + ":" + word + (prefix.isEmpty() ? "" : ":" + prefix);
+        return system + (isPart() ? "" : ":" + word) + (prefix.isEmpty() ? "" : ":" + prefix);
     }
 }

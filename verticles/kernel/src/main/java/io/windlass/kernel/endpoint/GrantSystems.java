@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
  * The systems that grants can name.
  *
  * @param prefixed those whose grants take a prefix
+ * @param parts the narrower grants within {@code read}, as {@code system:part}
  * @param example a valid grant, for error messages
  */
-public record GrantSystems(List<String> names, List<String> prefixed, String example) {
+public record GrantSystems(List<String> names, List<String> prefixed, List<String> parts, String example) {
     /** Keys in the settings separate grants by {@code +} and lines by a comma. */
     private static final Pattern PREFIX = Pattern.compile("[^\\s\\p{Cntrl}+,*]{1,128}");
 
@@ -21,27 +22,30 @@ public record GrantSystems(List<String> names, List<String> prefixed, String exa
 
     /** Parses a grant or a scope; an error names {@code field}. */
     public Read<Grant> read(String field, String text) {
-        String[] parts = text.split(":", PARTS_MAX);
-        Optional<Scope> action = Grant.scope(parts[Math.min(1, parts.length - 1)]);
-        if (parts.length == 1) {
+        String[] words = text.split(":", PARTS_MAX);
+        Optional<Scope> action = Grant.scope(words[Math.min(1, words.length - 1)]);
+        if (words.length == 1) {
             return action.isPresent()
                     ? Read.good(Grant.of(action.get()))
                     : bad(field, "a grant is system:action[:prefix], such as " + example);
         }
-        if (!names.contains(parts[0])) {
+        if (!names.contains(words[0])) {
             return bad(field, "the system of a grant is one of " + String.join(", ", names));
         }
-        if (action.isEmpty() || action.get() == Scope.SCORE) {
-            return bad(field, "the action of a grant is read, write or operate");
+        boolean isPart = parts.contains(words[0] + ":" + words[1]);
+        if (!isPart && (action.isEmpty() || action.get() == Scope.SCORE)) {
+            return bad(
+                    field, "the action of a grant is read, write or operate; narrower are " + String.join(", ", parts));
         }
-        if (parts.length < PARTS_MAX) {
-            return Read.good(new Grant(parts[0], action.get(), ""));
+        String system = isPart ? words[0] + ":" + words[1] : words[0];
+        if (words.length < PARTS_MAX) {
+            return Read.good(new Grant(system, action.orElse(Scope.READ), ""));
         }
-        if (!prefixed.contains(parts[0])) {
+        if (!prefixed.contains(words[0])) {
             return bad(field, "only grants of " + String.join(", ", prefixed) + " take a prefix");
         }
-        return PREFIX.matcher(parts[2]).matches()
-                ? Read.good(new Grant(parts[0], action.get(), parts[2]))
+        return PREFIX.matcher(words[2]).matches()
+                ? Read.good(new Grant(system, action.orElse(Scope.READ), words[2]))
                 : bad(field, "a prefix has 1 to 128 characters, and no space, comma, + or *");
     }
 

@@ -8,22 +8,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The right that a route needs. Every port asks it before it serves a request. Immutable.
  *
  * @param number the number of the endpoint; 0 for a route that is none
  * @param fields the fields of its requests
+ * @param isLook whether its requests change nothing
  */
-public record Permission(AccessRules rules, Access access, int number, List<Field<?>> fields) {
+public record Permission(AccessRules rules, Access access, int number, List<Field<?>> fields, boolean isLook) {
     /** The permission of a route that has no names and is closed to end users. */
     public static Permission of(String system, Scope scope) {
-        return new Permission(AccessRules.of(system), scope, 0, List.of());
+        return new Permission(AccessRules.of(system), scope, 0, List.of(), false);
     }
 
     /** The permission of an endpoint. */
     public static Permission of(AccessRules rules, Endpoint<?> endpoint) {
-        return new Permission(rules, endpoint.access(), endpoint.number(), endpoint.fields());
+        return new Permission(
+                rules,
+                endpoint.access(),
+                endpoint.number(),
+                endpoint.fields(),
+                endpoint.method() == Endpoint.Method.GET);
     }
 
     /** The reason why no request of {@code caller} is allowed; known before the body is read. */
@@ -32,7 +39,9 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
             return Optional.of("the token of an end user is not valid for this route");
         }
         for (Scope scope : accessOf(caller).scopes()) {
-            if (number == 0 ? caller.may(rules.system(), scope, "") : caller.maySome(rules.system(), scope)) {
+            if (number == 0
+                    ? caller.may(rules.system(), scope, "")
+                    : (caller.maySome(rules.system(), scope) || hasParts(caller, scope))) {
                 return Optional.empty();
             }
         }
@@ -55,9 +64,41 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
                 }
             }
         }
+        if (hasParts(caller, needed)) {
+            return lackingPart(rules.parts().orElseThrow(), request);
+        }
         return may(needed, request)
                 ? Optional.empty()
                 : Optional.of(lacks(caller, rules.system(), needed, names(request)));
+    }
+
+    private boolean hasParts(Principal caller, Scope needed) {
+        return needed == Scope.READ
+                && rules.parts().isPresent()
+                && caller.grants().stream()
+                        .anyMatch(grant -> grant.isPart() && grant.system().startsWith(rules.system() + ":"));
+    }
+
+    private Optional<String> lackingPart(AccessRules.Parts parts, Request request) {
+        Principal caller = request.principal();
+        List<String> cursors = names(request, Set.of(parts.cursorField()));
+        List<String> others = names(
+                request,
+                rules.names().stream()
+                        .filter(name -> !name.equals(parts.cursorField()))
+                        .collect(Collectors.toSet()));
+        for (String name : cursors) {
+            if (!caller.may(parts.cursor(), Scope.READ, name)
+                    && !(isLook && caller.may(parts.view(), Scope.READ, name))) {
+                return Optional.of("the credentials lack " + parts.cursor() + " for " + name);
+            }
+        }
+        return (cursors.isEmpty() && others.isEmpty() ? List.of("") : others)
+                .stream()
+                        .filter(name -> !caller.may(parts.view(), Scope.READ, name))
+                        .findFirst()
+                        .map(name -> "the credentials lack " + parts.view() + " for "
+                                + (name.isEmpty() ? "all names" : name));
     }
 
     /** Whether {@code caller} may send every request, so that none has to be checked. */

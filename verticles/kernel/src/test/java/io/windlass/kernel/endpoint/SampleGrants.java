@@ -7,6 +7,7 @@ public final class SampleGrants {
     public static final GrantSystems SYSTEMS = new GrantSystems(
             List.of("wallet", "leaderboards", "queue", "metrics", Grant.KEYS),
             List.of("wallet", "queue"),
+            List.of(),
             "metrics:read");
 
     private SampleGrants() {}

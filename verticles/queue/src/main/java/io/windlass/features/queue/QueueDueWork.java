@@ -29,6 +29,7 @@ import io.windlass.features.queue.topics.TurnIds;
 import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
+import io.windlass.features.queue.workers.BeginFormat6;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.CommittedViewFeature;
@@ -149,7 +150,7 @@ interface QueueDueWork
                 due.add(isBehind ? Trim.asOf(rows, partition, aged.nowNanos()) : new Trim(partition.id()));
             }
         }
-        rows.schedule.due(deadlines.byClock()).limit(DUE_MAX).map(Deliver::new).forEach(due::add);
+        rows.schedule.due(deadlines.byClock(), DUE_MAX).forEach(id -> due.add(new Deliver(id)));
         rows.messageIds.due(deadlines, DUE_MAX).forEach(topic -> due.add(new TurnIds(topic)));
         rows.largeBatches.sample(Hashes.mix(deadlines.nowNanos()), DUE_MAX).stream()
                 .filter(row -> row.isGone(rows, deadlines))
@@ -198,6 +199,6 @@ interface QueueDueWork
 
     @Override
     default Outcome<Topics> decide(Command<Topics> command, Topics decided, Moment moment) {
-        return ReviseQueue.before(command.decide(decided, moment), decided);
+        return BeginFormat6.before(ReviseQueue.before(command.decide(decided, moment), decided), decided);
     }
 }

@@ -134,7 +134,8 @@ public final class QueueFeature
 
     @Override
     public AccessRules access() {
-        return AccessRules.of(name(), "topic", "group", "topics", "offsets");
+        return AccessRules.of(name(), "topic", "group", "topics", "offsets")
+                .with(new AccessRules.Parts(Broker.VIEW, Broker.GROUP, "group"));
     }
 
     @Override

@@ -22,11 +22,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A series of the queue's meters.
  *
- * @param group empty for the delayed messages of a topic
+ * @param group empty for a figure of the topic itself
  */
 public record QueueFigure(Kind kind, int tenant, String topic, String group) {
     /** The pairs of a group and a topic that a log reports, and likewise its topics. */
@@ -35,15 +36,26 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
     /** The meters. */
     public enum Kind {
         LAG,
-        /** The time at which the oldest message of the lag was appended, in nanoseconds since 1970. */
+        /** The time at which the oldest due message was appended, in nanoseconds since 1970. */
         OLDEST,
         OPEN,
         DEAD,
-        DELAYED
+        EXPIRED,
+        DELAYED,
+        /** The messages of a topic that no group has read from. */
+        UNCONSUMED
     }
 
     /** The sums of a group in a topic; {@code oldest} is the partition that lags most in time. */
-    record Sums(Topic topic, String group, long lag, long open, long dead, Optional<Lag> oldest, boolean isPolled) {
+    record Sums(
+            Topic topic,
+            String group,
+            long lag,
+            long open,
+            long dead,
+            long expired,
+            Optional<Lag> oldest,
+            boolean isPolled) {
         QueueFigure figure(Kind kind) {
             return new QueueFigure(
                     kind, Math.max(0, topic.id().tenant()), topic.id().topic(), group);
@@ -53,18 +65,17 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
     /** Asks a log for the figures of its own readers and of {@code others}, and puts them into {@code values}. */
     public static Question<Topics> measure(List<SpreadReaders.Reading> others, Map<QueueFigure, Long> values) {
         return (rows, now) -> {
-            rows.schedule.counts().entrySet().stream()
-                    .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                    .limit(SERIES_MAX)
-                    .forEach(count -> rows.numbered(count.getKey())
-                            .map(Topic::id)
-                            .ifPresent(
-                                    id -> values.put(new QueueFigure(Kind.DELAYED, id.tenant(), id.topic(), ""), (long)
-                                            count.getValue())));
+            putLargest(rows, Kind.DELAYED, rows.schedule.counts(), values);
+            putLargest(
+                    rows,
+                    Kind.UNCONSUMED,
+                    unconsumed(rows, readers(rows, others).keySet()),
+                    values);
             List<Consumer<QueueLog>> reads = new ArrayList<>();
             for (Sums sums : largest(rows, others, any -> true)) {
                 values.put(sums.figure(Kind.OPEN), sums.open);
                 values.put(sums.figure(Kind.DEAD), sums.dead);
+                values.put(sums.figure(Kind.EXPIRED), sums.expired);
                 // The mirror of a topic in Kafka does not know its end.
                 if (sums.topic.id().tenant() >= 0) {
                     values.put(sums.figure(Kind.LAG), sums.lag);
@@ -88,7 +99,28 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
         };
     }
 
-    static List<Sums> largest(Topics rows, List<SpreadReaders.Reading> others, Predicate<Topic> filter) {
+    private static void putLargest(Topics rows, Kind kind, Map<Integer, Long> byTopic, Map<QueueFigure, Long> values) {
+        byTopic.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(SERIES_MAX)
+                .forEach(count -> rows.numbered(count.getKey())
+                        .map(Topic::id)
+                        .ifPresent(id ->
+                                values.put(new QueueFigure(kind, id.tenant(), id.topic(), ""), count.getValue())));
+    }
+
+    private static Map<Integer, Long> unconsumed(Topics rows, Set<Integer> consumed) {
+        return rows.topicsHere().stream()
+                .filter(topic -> topic.id().tenant() >= 0 && !consumed.contains(topic.number()))
+                .collect(Collectors.toMap(
+                        Topic::number,
+                        topic -> rows.lanesHere(topic).stream()
+                                .mapToLong(lane -> Lag.countFrom(rows, lane, lane.start()))
+                                .sum()));
+    }
+
+    /** The names of the groups, by the number of their topic. */
+    private static Map<Integer, Set<String>> readers(Topics rows, List<SpreadReaders.Reading> others) {
         Map<Integer, Set<String>> readers = new TreeMap<>();
         rows.readers
                 .allProgress()
@@ -98,21 +130,28 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                 .find(one.topic())
                 .ifPresent(topic -> readers.computeIfAbsent(topic.number(), none -> new TreeSet<>())
                         .add(one.group())));
+        return readers;
+    }
+
+    static List<Sums> largest(Topics rows, List<SpreadReaders.Reading> others, Predicate<Topic> filter) {
         Set<SpreadReaders.Reading> polledElsewhere = new HashSet<>(others);
         List<Sums> all = new ArrayList<>();
-        readers.forEach((number, groups) -> rows.numbered(number).filter(filter).ifPresent(topic -> {
-            List<TopicPartition> lanes = rows.lanesHere(topic).stream()
-                    .filter(lane -> rows.lane(lane.id()).isPresent())
-                    .toList();
-            groups.forEach(group -> all.add(sum(
-                    rows,
-                    topic,
-                    lanes,
-                    group,
-                    polledElsewhere.contains(new SpreadReaders.Reading(topic.id(), group)))));
-        }));
+        readers(rows, others)
+                .forEach((number, groups) -> rows.numbered(number)
+                        .filter(filter)
+                        .ifPresent(topic -> {
+                            List<TopicPartition> lanes = rows.lanesHere(topic).stream()
+                                    .filter(lane -> rows.lane(lane.id()).isPresent())
+                                    .toList();
+                            groups.forEach(group -> all.add(sum(
+                                    rows,
+                                    topic,
+                                    lanes,
+                                    group,
+                                    polledElsewhere.contains(new SpreadReaders.Reading(topic.id(), group)))));
+                        }));
         return all.stream()
-                .sorted(Comparator.comparingLong(one -> -one.lag - one.dead))
+                .sorted(Comparator.comparingLong(one -> -one.lag - one.dead - one.expired))
                 .limit(SERIES_MAX)
                 .toList();
     }
@@ -133,6 +172,9 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                 lags.stream().mapToLong(Lag::open).sum(),
                 lanes.stream()
                         .mapToLong(lane -> rows.deliveries.letters.count(Progress.Id.of(group, lane.id())))
+                        .sum(),
+                lanes.stream()
+                        .mapToLong(lane -> rows.deliveries.open.expired(Progress.Id.of(group, lane.id())))
                         .sum(),
                 lags.stream()
                         .filter(lag ->

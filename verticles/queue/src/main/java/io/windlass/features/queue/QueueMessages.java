@@ -90,6 +90,7 @@ import io.windlass.features.queue.transactions.CoordinatorEvent;
 import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.ParticipantCommand;
 import io.windlass.features.queue.transactions.ParticipantEvent;
+import io.windlass.features.queue.workers.BeginFormat6;
 import io.windlass.features.queue.workers.Claim;
 import io.windlass.features.queue.workers.ConvertSpans;
 import io.windlass.features.queue.workers.EndLeases;
@@ -124,6 +125,7 @@ final class QueueMessages {
             Lease.class,
             DeleteLetters.class,
             ReviseQueue.class,
+            BeginFormat6.class,
             ClaimMessageIds.class,
             Acknowledge.class,
             Bury.class,
@@ -183,6 +185,7 @@ final class QueueMessages {
             Lease.Leased.class,
             DeleteLetters.LettersDeleted.class,
             ReviseQueue.QueueRevised.class,
+            BeginFormat6.Format6Begun.class,
             ClaimMessageIds.MessageIdsClaimed.class,
             Acknowledged.class,
             Buried.class,

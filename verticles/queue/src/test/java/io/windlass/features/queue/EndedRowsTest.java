@@ -70,10 +70,10 @@ class EndedRowsTest {
         purge("partition", "0", "before", "2");
 
         shop.tick(1);
-        assertEquals(2, shop.state().deliveries.all.count());
+        assertEquals(2, shop.state().deliveries.count());
 
         shop.pass(Duration.ofMinutes(1));
-        assertEquals(1, shop.state().deliveries.all.count());
+        assertEquals(1, shop.state().deliveries.count());
         assertTrue(shop.poll("m1").contains("orders-0-2-2"));
     }
 
@@ -90,7 +90,7 @@ class EndedRowsTest {
         String letters = shop.call("GET /v1/topics/{topic}/dead-letters", "topic", "orders");
         assertTrue(letters.matches(".*job3.*job2.*job1.*") && !letters.contains("job0"), letters);
         shop.tick(1);
-        assertEquals(3, shop.state().deliveries.all.count());
+        assertEquals(3, shop.state().deliveries.count());
     }
 
     private void purge(Object... fields) {

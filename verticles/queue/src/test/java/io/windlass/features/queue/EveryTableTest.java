@@ -72,7 +72,7 @@ class EveryTableTest {
         empties("enlistments queue-producers", () -> runShortOfMemory(Duration.ofSeconds(11)));
         // The abort has given the id a further session, so it stays as long as a reused one.
         empties("transactional-ids", () -> runShortOfMemory(Duration.ofSeconds(301)));
-        empties("reader-groups group-progress open-keys polled-lanes key-backlogs dead-letters", () -> {
+        empties("reader-groups group-progress open-keys polled-lanes key-backlogs open-messages dead-letters", () -> {
             call("DELETE /v1/groups/{group}", "group", "workers");
             settle(Duration.ZERO);
         });

@@ -151,7 +151,7 @@ class FreeingTest {
                                     "message_id", prefix + i, "deliver_at", "2030-01-01T00:00:00Z"))
                             .toList());
         }
-        assertEquals(2, shop.state().deliveries.all.count());
+        assertEquals(2, shop.state().deliveries.count());
         long before = shop.rows();
 
         shop.remove("flood");
@@ -160,7 +160,7 @@ class FreeingTest {
         assertTrue(shop.rows() < before - 6_000);
         assertEquals(1, shop.state().sentIds.count());
         assertEquals(1, shop.state().delayed.count());
-        assertEquals(1, shop.state().deliveries.all.count());
+        assertEquals(1, shop.state().deliveries.count());
         assertEquals(1, shop.state().readers.progress.count());
     }
 

@@ -15,7 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
@@ -30,8 +32,8 @@ final class MappedEvents {
     /** Fits the processor's first cache. */
     private static final int STAGE_BYTES = 16 << 10;
 
-    private static final int SUMS_BYTES_MAX = 512 << 10;
-    private static final int ENTRY_BYTES = 80;
+    private static final int KNOWN_BYTES_MAX = 2 << 20;
+    private static final int FRAME_BYTES = 200;
 
     private final LogReader log;
     private final EventCodec codec;
@@ -39,11 +41,13 @@ final class MappedEvents {
     /** A checksum is computed over copies in this buffer, see {@link FileMapping#read}. */
     private final ByteBuffer stage = ByteBuffer.allocateDirect(STAGE_BYTES);
 
-    /** The checksums of the events of verified frames, by the frame's first sequence. */
+    /** Frames by their first sequence. Each consumer would otherwise walk the heads of all others' events. */
+    private final NavigableMap<Long, Frame> known = new TreeMap<>();
+
+    /** The checksums of the events of those frames that were verified. */
     private final Map<Long, int[]> sums = new HashMap<>();
 
-    private int sumsBytes;
-    private Optional<Frame> last = Optional.empty();
+    private int knownBytes;
 
     /** A frame at {@code at} of its file, with the offset there of each event and of the end of the last. */
     private record Frame(FileMapping mapping, LogFrameHeader header, int at, int[] offsets) {
@@ -59,14 +63,27 @@ final class MappedEvents {
 
     /** See {@link LoggedEvents#borrow}. */
     Optional<BorrowedEvent> borrow(History index, long sequence) throws IOException {
-        if (last.isEmpty()
-                || !last.get().header.holds(sequence)
-                || last.get().mapping.isClosed()) {
+        Optional<Frame> before = Optional.ofNullable(known.floorEntry(sequence))
+                .map(Map.Entry::getValue)
+                .filter(frame -> !frame.mapping.isClosed());
+        Optional<Frame> found = before.filter(frame -> frame.header.holds(sequence));
+        if (found.isEmpty()) {
             History.Mark mark = log.markNear(index.before(sequence), sequence);
-            last = log.mapping(mark.place().segment())
-                    .flatMap(mapping -> attempt(mapping, file -> find(mapping, file, mark, sequence)));
+            found = log.mapping(mark.place().segment())
+                    .flatMap(mapping -> attempt(mapping, file -> find(mapping, file, mark, before, sequence)));
+            found.ifPresent(this::remember);
         }
-        return last.map(frame -> new Loan(frame, (int) (sequence - frame.header.firstSequence())));
+        return found.map(frame -> new Loan(frame, (int) (sequence - frame.header.firstSequence())));
+    }
+
+    private void remember(Frame frame) {
+        if (knownBytes > KNOWN_BYTES_MAX) {
+            known.clear();
+            sums.clear();
+            knownBytes = 0;
+        }
+        known.put(frame.header.firstSequence(), frame);
+        knownBytes += FRAME_BYTES + 2 * Integer.BYTES * frame.offsets.length;
     }
 
     /** Unverified bytes can make a decoder throw anything. */
@@ -74,15 +91,15 @@ final class MappedEvents {
         try {
             return mapping.read(reader);
         } catch (IOException | RuntimeException damaged) {
-            last = Optional.empty();
+            known.clear();
             return Optional.empty();
         }
     }
 
-    private Optional<Frame> find(FileMapping mapping, ByteBuffer file, History.Mark mark, long sequence) {
-        Optional<Frame> nearer = last.filter(frame -> frame.mapping.equals(mapping)
-                && frame.at > mark.place().offset()
-                && frame.header.firstSequence() <= sequence);
+    private Optional<Frame> find(
+            FileMapping mapping, ByteBuffer file, History.Mark mark, Optional<Frame> before, long sequence) {
+        Optional<Frame> nearer = before.filter(frame ->
+                frame.mapping.equals(mapping) && frame.at > mark.place().offset());
         int at = nearer.isPresent() ? nearer.get().at : (int) mark.place().offset();
         FrameGate gate = new FrameGate(nearer.isPresent() ? nearer.get().header.firstSequence() : mark.firstSequence());
         LogFrameHeader header = LogFrameHeader.peek(file, at).orElseThrow();
@@ -109,21 +126,18 @@ final class MappedEvents {
 
     /** Verifies an event: by its whole frame the first time, and then by its own bytes. */
     private boolean isSound(ByteBuffer file, Frame frame, int index) {
-        int[] known = sums.get(frame.header.firstSequence());
-        if (known != null) {
-            return known[index] == checksum(frame.event(file, index));
+        int[] verified = sums.get(frame.header.firstSequence());
+        if (verified != null) {
+            return verified[index] == checksum(frame.event(file, index));
         }
         int[] found = new int[frame.header.count()];
         Arrays.setAll(found, event -> checksum(frame.event(file, event)));
         if (!LogFrameHeader.isSound(file.slice(frame.at, frame.header.length()), this::checksum)) {
             return false;
         }
-        if (sumsBytes > SUMS_BYTES_MAX) {
-            sums.clear();
-            sumsBytes = 0;
-        }
+
         sums.put(frame.header.firstSequence(), found);
-        sumsBytes += ENTRY_BYTES + Integer.BYTES * found.length;
+
         return true;
     }
 

@@ -19,6 +19,12 @@ import java.util.function.Consumer;
  * @param <S> the state of the feature
  */
 public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
+    /** The part of {@code queue:read} that shows topics and groups, and moves no group. */
+    String VIEW = "queue:view";
+
+    /** The part that uses a consumer group, and opens no topic. */
+    String GROUP = "queue:group";
+
     /** The time that asks {@link #offsets} for the offset of the next new message. */
     long LATEST = -1;
 

@@ -43,6 +43,11 @@ public interface Unpacker {
     /** The memory for buffers and for decoded messages. */
     MemoryPool memory();
 
+    /** The same for readers that take a batch in parts: it keeps the newest batches in their decompressed form. */
+    default Unpacker caching() {
+        return this;
+    }
+
     /** An unpacker for batches without compression. */
     record Plain(MemoryPool memory) implements Unpacker {
         @Override

@@ -8,6 +8,7 @@ import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.http.ReadPartition;
 import io.windlass.features.queue.http.ReadRequest;
 import io.windlass.features.queue.http.SendRequest;
+import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
@@ -115,14 +116,15 @@ record RemoteMessages(Remote remote, Logs logs) {
                 .then(letters -> remote.call(kafka -> deadLetters(kafka, wanted, letters)));
     }
 
-    private record FindLetters(ReadLetters.Wanted wanted) implements RowLookup<Topics, List<Delivery>> {
+    private record FindLetters(ReadLetters.Wanted wanted) implements RowLookup<Topics, List<DeadLetter>> {
         @Override
-        public List<Delivery> read(Topics rows, Moment now) {
+        public List<DeadLetter> read(Topics rows, Moment now) {
             return wanted.letters(rows);
         }
     }
 
-    private static Step<Topics, Answer> deadLetters(Session kafka, ReadLetters.Wanted wanted, List<Delivery> letters) {
+    private static Step<Topics, Answer> deadLetters(
+            Session kafka, ReadLetters.Wanted wanted, List<DeadLetter> letters) {
         String topic = wanted.topic().topic();
         if (kafka.partitions(topic) == 0) {
             return Plan.refuse(QueueRejection.TOPIC_NOT_FOUND);

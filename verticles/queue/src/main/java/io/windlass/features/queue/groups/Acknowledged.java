@@ -31,7 +31,7 @@ public record Acknowledged(Acknowledge cause, List<Receipt> valid) implements Qu
             if (row.isEmpty()) {
                 settleSpan(state.readers.spans, id, receipt.delivery(), moment);
             } else if (cause.isDone()) {
-                state.deliveries.all.remove(id);
+                state.deliveries.remove(id);
             } else {
                 state.deliveries.open.fail(row.get(), cause.delayNanos(), cause.reason(), moment);
             }

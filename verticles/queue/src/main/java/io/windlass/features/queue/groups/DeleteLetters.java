@@ -26,7 +26,7 @@ public record DeleteLetters(List<Delivery.Id> ids) implements FreeingCommand {
     public record LettersDeleted(DeleteLetters cause, List<Delivery.Id> dead) implements QueueEvent {
         @Override
         public void evolve(Topics state, Moment moment) {
-            dead.forEach(state.deliveries.all::remove);
+            dead.forEach(state.deliveries::remove);
         }
 
         @Override

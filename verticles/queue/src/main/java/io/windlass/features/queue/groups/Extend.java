@@ -1,7 +1,6 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
-import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Receipt;
@@ -32,7 +31,7 @@ public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNa
 
     private long timeoutAtNanos(Topics state, Receipt receipt) {
         return receipt.row(state, group)
-                .map(Delivery::visibleAtNanos)
+                .map(row -> row.attempt().untilNanos())
                 .or(() -> receipt.span(state, group).map(Span::visibleAtNanos))
                 .orElse(0L);
     }

@@ -25,7 +25,7 @@ public record Extended(Extend cause, List<Receipt> valid) implements QueueEvent 
                     .open
                     .find(id)
                     .ifPresentOrElse(
-                            row -> state.deliveries.all.put(extended(row, untilNanos)),
+                            row -> state.deliveries.open.put(extended(row, untilNanos)),
                             () -> state.readers.spans.extend(id, receipt.delivery(), untilNanos));
         }
     }
@@ -33,7 +33,7 @@ public record Extended(Extend cause, List<Receipt> valid) implements QueueEvent 
     /** A member that has left, and still works on a message, takes it back. */
     private static Delivery extended(Delivery row, long untilNanos) {
         Delivery.Stage stage = row.is(Delivery.Stage.DELAYED) ? Delivery.Stage.DELAYED : Delivery.Stage.OUT;
-        return row.in(stage, Math.max(row.visibleAtNanos(), untilNanos));
+        return row.in(stage, Math.max(row.attempt().untilNanos(), untilNanos));
     }
 
     @Override

@@ -229,10 +229,15 @@ public final class GroupPlans {
     }
 
     /**
-     * Removes a group from the logs in which its idle time has ended. Only the coordinator knows the members. While it
-     * has the group, an empty commit starts the idle time of the other logs again.
+     * Removes a group from the logs in which its idle time has ended, unless it has work left. Only the coordinator
+     * knows
+     * the members. While it has the group, an empty commit starts the idle time of the other logs again.
      */
     public static Step<Topics, Answer> expire(Group.Id group, Logs logs) {
+        return logs.readAll(new HasWork(group)).then(work -> expire(group, logs, work.contains(true)));
+    }
+
+    private static Step<Topics, Answer> expire(Group.Id group, Logs logs, boolean hasWork) {
         int coordinator = logs.of(group.group());
         return logs.readAll(new FindRemoval(group)).then(removals -> {
             boolean isCoordinated = removals.get(coordinator).isPresent();
@@ -240,7 +245,7 @@ public final class GroupPlans {
             // The coordinator comes last, so that it repeats a plan that was interrupted.
             for (int i = 1; i <= removals.size(); i++) {
                 int log = (coordinator + i) % removals.size();
-                boolean isRenewed = isCoordinated && log != coordinator;
+                boolean isRenewed = hasWork || (isCoordinated && log != coordinator);
                 removals.get(log)
                         .ifPresent(removal -> commands.put(
                                 log, isRenewed ? SetOffsets.byOutsider(group, List.of()) : removal.ifIdle()));

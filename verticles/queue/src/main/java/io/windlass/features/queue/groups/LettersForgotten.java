@@ -13,7 +13,7 @@ import java.util.List;
 public record LettersForgotten(ForgetLetters cause, List<Delivery.Id> ids) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
-        ids.forEach(state.deliveries.all::remove);
+        ids.forEach(state.deliveries::remove);
     }
 
     @Override

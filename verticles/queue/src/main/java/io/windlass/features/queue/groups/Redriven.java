@@ -25,10 +25,10 @@ public record Redriven(Redrive cause, List<Delivery.Id> back) implements QueueEv
             if (!rows.open.isPolled(id.progress())) {
                 inSpans.add(id);
             } else if (id.offset() < state.readers.progress.get(id.progress()).next()) {
-                rows.all.put(Delivery.waiting(id, rows.key(id), /* isRedriven= */ true));
+                rows.open.put(Delivery.waiting(id, rows.key(id), /* isRedriven= */ true));
             } else {
                 // After a reset the message lies ahead of the group, and comes in its turn.
-                rows.all.remove(id);
+                rows.remove(id);
             }
         }
         state.readers.spans.redrive(inSpans);

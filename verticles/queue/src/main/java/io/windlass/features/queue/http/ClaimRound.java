@@ -1,6 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Deliveries;
+import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.workers.Claim;
@@ -89,7 +90,7 @@ public final class ClaimRound {
         if (work.lanes().isEmpty()) {
             return Plan.done(Plan.OK);
         }
-        if (poll.client.isAbandoned() || messages.size() == request.limit() || bytes >= BYTES_WANTED) {
+        if (poll.client.isAbandoned() || isFull()) {
             List<Broker.NamedPartition> names =
                     work.lanes().stream().map(Work.Lane::name).toList();
             return Plan.ask(Route.at(log), new FindWork.PassOn(request.group(), names).asQuestion());
@@ -106,8 +107,26 @@ public final class ClaimRound {
                 .then(answer -> read(log, claim, Claimed.of(answer, lanes)));
     }
 
+    private boolean isFull() {
+        return messages.size() == request.limit()
+                || bytes >= BYTES_WANTED
+                || messages.stream().anyMatch(one -> one.alone().isPresent());
+    }
+
+    /** Only the coordinator refuses a member that has left, so in other logs it could take its own messages back. */
+    private Step<Topics, Boolean> isWanted(int log, Claimed claimed) {
+        if (claimed.isAlone() && !messages.isEmpty()) {
+            return Plan.done(false);
+        }
+        return log == poll.coordinator || claimed.portions().stream().allMatch(Portion::isNew)
+                ? Plan.done(true)
+                : poll.isMember();
+    }
+
     private Step<Topics, Answer> read(int log, Claim claim, Claimed claimed) {
-        return store.read(log, claimed.portions(), BYTES_WANTED - bytes)
+        return isWanted(log, claimed)
+                .then(isWanted ->
+                        isWanted ? store.read(log, claimed.portions(), BYTES_WANTED - bytes) : Plan.done(List.of()))
                 .recover(refusal -> note(refusal).map(noted -> List.of()))
                 .then(read -> {
                     bytes += read.stream().mapToInt(MessageStore.Bodies::bytes).sum();

@@ -131,14 +131,20 @@ public final class GroupEndpoints {
             int delaySeconds,
 
             @Property(
-                    value = "The reason, which a dead letter keeps.",
+                    value = "Any text. A dead letter keeps its first 200 characters.",
                     example = "the printer has no paper",
-                    max = REASON_CHARS_MAX)
+                    type = StoredText.class)
             Optional<String> reason)
             implements Settlement {
         @Override
         public QueueCommand command(List<BoundReceipt> part) {
-            return new Acknowledge(group, List.of(), false, delaySeconds * NANOS_PER_SECOND, reason.orElse(""))
+            int[] start = reason.orElse("").codePoints().limit(REASON_CHARS_MAX).toArray();
+            return new Acknowledge(
+                            group,
+                            List.of(),
+                            false,
+                            delaySeconds * NANOS_PER_SECOND,
+                            new String(start, 0, start.length))
                     .of(part);
         }
     }

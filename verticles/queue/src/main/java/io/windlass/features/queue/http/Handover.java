@@ -105,7 +105,12 @@ final class Handover {
         }
         int delivery = portion.deliveries() + 1;
         Receipt receipt = new Receipt(portion.topic(), message.partition(), message.offset(), delivery);
-        given.add(new Polled.Given(portion.topic(), message, delivery, new BoundReceipt(receipt, number).words()));
+        given.add(new Polled.Given(
+                portion.topic(),
+                message,
+                delivery,
+                new BoundReceipt(receipt, number).words(),
+                Optional.of(true).filter(any -> claimed.isAlone())));
         if (claim.isAutoAck()) {
             done.add(held(portion, message.offset(), number));
         }

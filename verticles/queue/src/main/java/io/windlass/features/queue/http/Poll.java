@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  * <ol>
  *   <li>The coordinator tells the member's lanes, after a join or a heartbeat if one is due.
  *   <li>A {@link PollRound.Runner} waits for messages in those lanes, and leases them.
- *   <li>Without messages, the next round begins.
+ *   <li>Without messages, the next round begins, unless the member has left.
  * </ol>
  */
 public final class Poll {
@@ -57,6 +57,7 @@ public final class Poll {
     private final long endNanos;
     private int rounds;
     private boolean hasJoined;
+    private boolean wasMember;
 
     /**
      * The group and the member, as the coordinator has them.
@@ -125,6 +126,10 @@ public final class Poll {
                 return Plan.done(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND, out -> out.text("topic", topic)));
             }
         }
+        if ((wasMember || hasJoined) && standing.member.isEmpty()) {
+            own = List.of();
+            return done(List.of());
+        }
         Join join = request.join(remote);
         if (hasJoined && standing.member.filter(one -> !request.isLike(one)).isPresent()) {
             return Plan.refuse(QueueRejection.MEMBER_DOUBLED);
@@ -143,6 +148,11 @@ public final class Poll {
                         refusal -> isExpelled(refusal) ? round() : Plan.refuse(refusal));
     }
 
+    Step<Topics, Boolean> isMember() {
+        return Plan.read(Route.at(coordinator), new FindStanding(request.group(), request.member(), List.of()))
+                .map(standing -> standing.member.isPresent());
+    }
+
     private static boolean isExpelled(Answer refusal) {
         return refusal instanceof Rejected rejected && rejected.rejection() == QueueRejection.MEMBER_UNKNOWN;
     }
@@ -156,6 +166,7 @@ public final class Poll {
     }
 
     private Step<Topics, Answer> run(Group group, GroupMember member) {
+        wasMember = true;
         Map<Integer, List<Broker.NamedPartition>> lanes = logs.split(own, lane -> lane);
         lanes.putIfAbsent(coordinator, List.of());
         PollRound round = new PollRound(group, lanes, request.share(), nowNanos, Delivery.holderOf(request.member()));

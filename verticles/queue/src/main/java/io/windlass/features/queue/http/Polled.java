@@ -2,7 +2,9 @@ package io.windlass.features.queue.http;
 
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import java.util.List;
+import java.util.Optional;
 
 /** The response to a poll: the messages and the member's assignment. */
 public record Polled(
@@ -21,7 +23,13 @@ public record Polled(
             int delivery,
 
             @Property(value = "Acknowledges it.", example = "orders-0-0-1", min = 1, max = ReceiptsType.CHARS_MAX)
-            String receipt) {}
+            String receipt,
+
+            @Since(6)
+            @Property(
+                    value = "Set on a last attempt after a timeout or a leave: run it without other messages.",
+                    omitted = true)
+            Optional<Boolean> alone) {}
 
     /** A partition of a topic. */
     record Owned(

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
@@ -67,7 +68,7 @@ public final class ReadLetters implements Plan<Topics> {
 
             @Pages.NumberCursor Optional<String> cursor) {
         /** The letters of the page, and one more if there is a next page. */
-        public List<Delivery> letters(Topics committed) {
+        public List<DeadLetter> letters(Topics committed) {
             long after = cursor.map(Long::parseLong).orElse(0L);
             return committed
                     .topics
@@ -90,12 +91,12 @@ public final class ReadLetters implements Plan<Topics> {
             @Property(
                     value = "Why it was not acknowledged.",
                     example = "not acknowledged in time",
-                    max = GroupEndpoints.REASON_CHARS_MAX)
+                    type = StoredText.class)
             String reason,
 
             @Property(value = "When it became a dead letter.", example = "2026-11-22T09:00:00.000000000Z")
             long diedAtNanos) {
-        public static Told of(Delivery letter, KeyedValue content, int omittedBytes) {
+        public static Told of(DeadLetter letter, KeyedValue content, int omittedBytes) {
             return new Told(
                     ReadMessage.of(letter.id().partition(), letter.id().offset(), content)
                             .omitting(omittedBytes),
@@ -164,7 +165,7 @@ public final class ReadLetters implements Plan<Topics> {
             if (committed.spreads.has(topic.get()) != isSpread) {
                 return new Finding.Found<>(SharedTable.STALE);
             }
-            List<Delivery> letters = committed.deliveries.letters.page(topic.get(), after, room + 1);
+            List<DeadLetter> letters = committed.deliveries.letters.page(topic.get(), after, room + 1);
             List<LaneIndex> indexes = letters.stream()
                     .map(letter -> index(committed, letter.id()))
                     .toList();
@@ -175,7 +176,7 @@ public final class ReadLetters implements Plan<Topics> {
             });
         }
 
-        private Part read(MessageDecoder reader, List<Delivery> letters, List<LaneIndex> indexes) {
+        private Part read(MessageDecoder reader, List<DeadLetter> letters, List<LaneIndex> indexes) {
             List<Told> messages = new ArrayList<>();
             for (int i = 0; i < letters.size(); i++) {
                 if (i == room || !add(reader, letters.get(i), indexes.get(i), messages)) {
@@ -193,7 +194,7 @@ public final class ReadLetters implements Plan<Topics> {
     }
 
     /** Adds the message of a dead letter; false if the reader has no room for it. */
-    private static boolean add(MessageDecoder reader, Delivery letter, LaneIndex index, List<Told> messages) {
+    private static boolean add(MessageDecoder reader, DeadLetter letter, LaneIndex index, List<Told> messages) {
         long offset = letter.id().offset();
         MessageDecoder.Visitor one = (at, content) -> {
             if (at == offset) {

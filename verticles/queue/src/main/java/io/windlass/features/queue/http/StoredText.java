@@ -4,7 +4,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 
-/** A key or value in an answer. A client of Kafka may have sent a longer one than {@link LongText} takes. */
+/** A text of any length and any characters. A client of Kafka may have sent more than {@link LongText} takes. */
 final class StoredText implements FieldType<String> {
     @Override
     public Read<String> read(String name, Object raw) {

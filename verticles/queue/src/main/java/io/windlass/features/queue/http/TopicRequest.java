@@ -46,7 +46,8 @@ public record TopicRequest(
         List.copyOf(edits.subList(0, rounded)).stream()
                 .filter(edit -> edits.stream().anyMatch(other -> isRoundedTo(other, edit)))
                 .forEach(edits::remove);
-        return new TopicChange(read.terms.id(), Mode.PUT, read.terms.partitions(), read.terms.maxDeliveries(), edits);
+        return new TopicChange(read.terms.id(), Mode.PUT, read.terms.partitions(), read.terms.maxDeliveries(), edits)
+                .in(request);
     }
 
     private static boolean isRoundedTo(Edit exact, Edit rounded) {

@@ -8,6 +8,7 @@ import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.ReserveMemberId;
 import io.windlass.features.queue.groups.SetOffsets;
+import io.windlass.features.queue.http.GroupState;
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
@@ -46,7 +47,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     /** After an hour a waiting member is told to join again. */
     private static final long WAIT_NANOS_MAX = 3_600_000 * NANOS_PER_MILLI;
 
-    private final SharedTable.Source tables;
+    final SharedTable.Source tables;
     private final Spreading spreading;
 
     KafkaGroups(SharedTable.Source tables, Spreading spreading) {

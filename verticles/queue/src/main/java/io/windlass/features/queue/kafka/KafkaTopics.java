@@ -70,11 +70,12 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     @Override
     public Plan<Topics> change(int tenant, Change wanted, boolean isDry) {
         TopicChange change = new TopicChange(
-                new Topic.Id(tenant, wanted.topic()),
-                wanted.mode(),
-                wanted.partitions(),
-                Optional.empty(),
-                wanted.edits());
+                        new Topic.Id(tenant, wanted.topic()),
+                        wanted.mode(),
+                        wanted.partitions(),
+                        Optional.empty(),
+                        wanted.edits())
+                .in(tables);
         return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spread());
     }
 

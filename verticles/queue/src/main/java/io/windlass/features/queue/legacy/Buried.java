@@ -1,6 +1,6 @@
 package io.windlass.features.queue.legacy;
 
-import io.windlass.features.queue.state.Deliveries;
+import io.windlass.features.queue.state.OpenMessages;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Span;
@@ -19,7 +19,7 @@ public record Buried(Bury cause, List<Span> dead) implements QueueEvent {
         for (Span span : dead) {
             span.offsets()
                     .forEach(offset ->
-                            state.deliveries.bury(before, offset, span.deliveries(), Deliveries.SILENCE, moment));
+                            state.deliveries.bury(before, offset, span.deliveries(), OpenMessages.SILENCE, moment));
         }
         state.readers.progress.put(before.without(dead));
     }

@@ -34,7 +34,7 @@ public record KeysNoted(NoteKeys cause) implements QueueEvent {
                 for (Keyed one : window.messages()) {
                     // A dead letter that comes again after a reset is waiting.
                     if (one.offset() >= progress.next()) {
-                        state.deliveries.all.removeIfPresent(progress.id().at(one.offset()));
+                        state.deliveries.remove(progress.id().at(one.offset()));
                     }
                 }
             }

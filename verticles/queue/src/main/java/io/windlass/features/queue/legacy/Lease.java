@@ -104,9 +104,9 @@ public record Lease(Take take, List<List<Keyed>> messages, Sharing share, long h
                 for (Keyed one : messages) {
                     Delivery.Id id = before.id().at(one.offset());
                     if (out.isPresent()) {
-                        state.deliveries.all.put(Spans.row(id, one.hash(), receipt, cause.holder));
+                        state.deliveries.letterRows.put(Spans.row(id, one.hash(), receipt, cause.holder));
                     } else {
-                        state.deliveries.all.removeIfPresent(id);
+                        state.deliveries.remove(id);
                     }
                 }
                 changed.put(

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * A receipt with the number of its poll: {@code orders-2-17-1.5}. Offsets and delivery counts come again after a
  * redrive, a reset or the deletion of a topic or group, but with another number.
  *
- * @param topic {@link Delivery#receipt}, or in format 3 the number of the topic, XOR {@link Topics#incarnation}; or
+ * @param topic {@link Delivery.Attempt#receipt}, or in format 3 the number of the topic, XOR {@link
+ * Topics#incarnation}; or
  *     {@link #ANY}
  */
 public record BoundReceipt(Receipt receipt, int topic) {
@@ -45,9 +46,8 @@ public record BoundReceipt(Receipt receipt, int topic) {
                         || state.topics
                                 .find(new Topic.Id(group.tenant(), one.receipt.topic()))
                                 .map(found -> state.deliveries
-                                        .alive(new Delivery.Id(
+                                        .receipt(new Delivery.Id(
                                                 code, found.number(), one.receipt.partition(), one.receipt.offset()))
-                                        .map(Delivery::receipt)
                                         .orElse(found.number()))
                                 .filter(number -> (number ^ state.incarnation()) == one.topic)
                                 .isPresent())

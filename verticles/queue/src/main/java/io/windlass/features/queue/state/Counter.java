@@ -57,6 +57,12 @@ public record Counter(int kind, long value) {
     /** The newest generation of {@link EvictedBatches}. */
     static final int EVICTION_DAY = 19;
 
+    /** 1 once the log has the rules of format 6. */
+    static final int FORMAT_6 = 20;
+
+    /** Less the number of a topic: its own {@link #DELIVERED_UNTIL}. */
+    static final int TOPIC_DELIVERED_UNTIL = 0;
+
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;
 

@@ -17,7 +17,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** The committed dead letters of each group in each lane, by offset and by age. */
-public final class DeadLetters implements RecordFollower<Delivery> {
+public final class DeadLetters implements RecordFollower<DeadLetter> {
     /** A letter and its nodes in two trees. */
     private static final int ENTRY_BYTES = 112;
 
@@ -31,7 +31,7 @@ public final class DeadLetters implements RecordFollower<Delivery> {
     private long count;
 
     private record Letter(long number, long offset) {
-        Letter(Delivery row) {
+        Letter(DeadLetter row) {
             this(Integer.toUnsignedLong((int) row.number()), row.id().offset());
         }
     }
@@ -64,7 +64,7 @@ public final class DeadLetters implements RecordFollower<Delivery> {
     }
 
     /** The oldest letters of a topic that are numbered above {@code after}. */
-    public List<Delivery> page(Topic topic, long after, int limit) {
+    public List<DeadLetter> page(Topic topic, long after, int limit) {
         return oldest(lanes(topic), after, lane -> limit, limit).stream()
                 .map(id -> topics.deliveries.dead(id).orElseThrow())
                 .toList();
@@ -108,9 +108,9 @@ public final class DeadLetters implements RecordFollower<Delivery> {
     private Stream<Delivery.Id> expiredIn(Progress.Id lane, Deadlines deadlines) {
         long retentionNanos = topics.deliveries.retentionNanos(lane.lane());
         return lanes.get(lane).byAge.stream()
-                .map(letter -> topics.deliveries.all.get(lane.at(letter.offset)))
+                .map(letter -> topics.deliveries.letterRows.get(lane.at(letter.offset)))
                 .takeWhile(row -> deadlines.isDue(Math.max(row.endsAtNanos(), row.diedAtNanos() + retentionNanos)))
-                .map(Delivery::id);
+                .map(DeadLetter::id);
     }
 
     /** Some letters whose message or group is gone. */
@@ -128,25 +128,25 @@ public final class DeadLetters implements RecordFollower<Delivery> {
     }
 
     @Override
-    public void leaves(int row, Delivery delivery) {
-        if (delivery.isDead()) {
-            Letter letter = new Letter(delivery);
-            LaneLetters letters = lanes.get(delivery.id().progress());
+    public void leaves(int row, DeadLetter stored) {
+        if (stored.isDead()) {
+            Letter letter = new Letter(stored);
+            LaneLetters letters = lanes.get(stored.id().progress());
             letters.byOffset.remove(letter);
             letters.byAge.remove(letter);
             if (letters.byOffset.isEmpty()) {
-                lanes.remove(delivery.id().progress());
+                lanes.remove(stored.id().progress());
             }
             count--;
         }
     }
 
     @Override
-    public void enters(int row, Delivery delivery) {
-        if (delivery.isDead()) {
-            Letter letter = new Letter(delivery);
+    public void enters(int row, DeadLetter stored) {
+        if (stored.isDead()) {
+            Letter letter = new Letter(stored);
             LaneLetters letters = lanes.computeIfAbsent(
-                    delivery.id().progress(), none -> new LaneLetters(new TreeSet<>(BY_OFFSET), new TreeSet<>(BY_AGE)));
+                    stored.id().progress(), none -> new LaneLetters(new TreeSet<>(BY_OFFSET), new TreeSet<>(BY_AGE)));
             letters.byOffset.add(letter);
             letters.byAge.add(letter);
             count++;

@@ -1,18 +1,26 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.rule.Deadlines;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** The committed delayed messages that wait, by their time and then in the order of their sending. */
+/** The committed delayed messages that wait. Those of a topic come by their time, and then as they were sent. */
 public final class DelaySchedule implements RecordFollower<Delayed> {
     /** A slot and its nodes in two trees. */
     private static final int ENTRY_BYTES = 112;
@@ -21,9 +29,16 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
     private static final Comparator<Slot> AS_SENT =
             Comparator.comparingLong(Slot::sequence).thenComparingInt(Slot::part);
 
+    private static final Comparator<Slot> BY_TIME =
+            Comparator.comparingLong(Slot::timeNanos).thenComparing(AS_SENT);
+
     private final Topics topics;
-    private final Set<Slot> slots =
-            new TreeSet<>(Comparator.comparingLong(Slot::timeNanos).thenComparing(AS_SENT));
+    private final Map<Integer, NavigableSet<Slot>> byTopic = new HashMap<>();
+
+    /** The topics by their first message. */
+    private final Map<Slot, NavigableSet<Slot>> byHead = new TreeMap<>(BY_TIME);
+
+    private long count;
     private final Map<TopicPartition.Id, Set<Slot>> byLane = new LinkedHashMap<>();
 
     private record Slot(long timeNanos, long sequence, int part) {
@@ -36,16 +51,31 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
         this.topics = topics;
     }
 
-    public Stream<Delayed.Id> due(Deadlines deadlines) {
-        return slots.stream()
-                .takeWhile(slot -> deadlines.isDue(slot.timeNanos))
-                .map(slot -> new Delayed.Id(slot.sequence, slot.part));
+    /** Up to {@code limit} messages that are due. Their topics take turns, so that a large campaign delays no other. */
+    public List<Delayed.Id> due(Deadlines deadlines, int limit) {
+        Deque<Iterator<Slot>> turns = byHead.entrySet().stream()
+                .takeWhile(topic -> deadlines.isDue(topic.getKey().timeNanos))
+                .limit(limit)
+                .map(topic -> topic.getValue().iterator())
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        List<Delayed.Id> due = new ArrayList<>();
+        while (due.size() < limit && !turns.isEmpty()) {
+            Iterator<Slot> topic = turns.remove();
+            Slot slot = topic.next();
+            if (deadlines.isDue(slot.timeNanos)) {
+                due.add(new Delayed.Id(slot.sequence, slot.part));
+                if (topic.hasNext()) {
+                    turns.add(topic);
+                }
+            }
+        }
+        return due;
     }
 
     /** The number of waiting messages, by the number of their topic. */
-    public Map<Integer, Integer> counts() {
-        Map<Integer, Integer> counts = new HashMap<>();
-        byLane.forEach((lane, waiting) -> counts.merge(lane.topic(), waiting.size(), Integer::sum));
+    public Map<Integer, Long> counts() {
+        Map<Integer, Long> counts = new HashMap<>();
+        byTopic.forEach((topic, waiting) -> counts.put(topic, (long) waiting.size()));
         return counts;
     }
 
@@ -70,11 +100,12 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
     }
 
     /** Whether a message for a time that has passed could overtake one that waits for it. For rules. */
-    public boolean isBehind(long timeNanos) {
+    public boolean isBehind(Topic topic, long timeNanos) {
+        long ownNanos = topics.count(Counter.TOPIC_DELIVERED_UNTIL - topic.number());
         return timeNanos > 0
                 && timeNanos <= topics.count(Counter.DELAYED_UNTIL)
                 && topics.delayed.count() > 0
-                && timeNanos >= topics.count(Counter.DELIVERED_UNTIL);
+                && timeNanos >= (ownNanos > 0 ? ownNanos : topics.count(Counter.DELIVERED_UNTIL));
     }
 
     /** Notes that a message was appended. Called by its event. */
@@ -82,12 +113,16 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
         if (topics.deliveries.isRevised()) {
             topics.used(Counter.DELIVERED_UNTIL, message.deliverAtNanos());
         }
+        if (topics.deliveries.hasFormat6()) {
+            topics.used(Counter.TOPIC_DELIVERED_UNTIL - message.topicNumber(), message.deliverAtNanos());
+        }
     }
 
     @Override
     public void leaves(int row, Delayed message) {
         Slot slot = new Slot(message);
-        if (slots.remove(slot)) {
+        if (message.isWaiting()) {
+            change(message.topicNumber(), slots -> slots.remove(slot));
             byLane.get(message.lane()).remove(slot);
             byLane.remove(message.lane(), Set.of());
         }
@@ -96,14 +131,30 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
     @Override
     public void enters(int row, Delayed message) {
         Slot slot = new Slot(message);
-        if (message.isWaiting() && slots.add(slot)) {
+        if (message.isWaiting()) {
+            change(message.topicNumber(), slots -> slots.add(slot));
             byLane.computeIfAbsent(message.lane(), none -> new TreeSet<>(AS_SENT))
                     .add(slot);
         }
     }
 
+    private void change(int topic, Consumer<NavigableSet<Slot>> change) {
+        NavigableSet<Slot> slots = byTopic.computeIfAbsent(topic, none -> new TreeSet<>(BY_TIME));
+        if (!slots.isEmpty()) {
+            byHead.remove(slots.first());
+        }
+        count -= slots.size();
+        change.accept(slots);
+        count += slots.size();
+        if (slots.isEmpty()) {
+            byTopic.remove(topic);
+        } else {
+            byHead.put(slots.first(), slots);
+        }
+    }
+
     @Override
     public long memoryBytes() {
-        return (long) slots.size() * ENTRY_BYTES + (long) byLane.size() * LANE_BYTES;
+        return count * ENTRY_BYTES + (long) (byLane.size() + byTopic.size()) * LANE_BYTES;
     }
 }

@@ -7,7 +7,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
 
-/** The {@link Delivery} rows of all groups. */
+/** The open messages and dead letters of all groups. A message has a row in at most one of the two tables. */
 public final class Deliveries {
     /** The most messages in one command. */
     public static final int BATCH_MAX = 1_000;
@@ -16,25 +16,48 @@ public final class Deliveries {
     private static final int RECEIPT_MAX = (1 << 29) - 1;
 
     private static final int FEW_ROWS = 10_000;
-    public static final String SILENCE = "not acknowledged in time";
+
     private static final String REFUSAL = "refused by its reader";
 
-    public final Records<Delivery.Id, Delivery> all;
+    public final Records<Delivery.Id, DeadLetter> letterRows;
     public final DeadLetters letters;
     public final OpenMessages open;
     private final Topics topics;
 
     Deliveries(TableSource source, Topics topics) {
         this.topics = topics;
-        this.all = Delivery.ROWS.in(source);
+        this.letterRows = DeadLetter.ROWS.in(source);
         this.letters = new DeadLetters(topics);
-        all.follow(letters);
-        this.open = new OpenMessages(source, all, topics);
+        letterRows.follow(letters);
+        this.open = new OpenMessages(source, letterRows, topics);
     }
 
     /** Whether the log has the rules of format 4. Until then its events change the rows as their releases do. */
     public boolean isRevised() {
         return topics.count(Counter.RECEIPTS) > 0;
+    }
+
+    /** Whether the log has the rules of format 6. */
+    public boolean hasFormat6() {
+        return topics.count(Counter.FORMAT_6) > 0;
+    }
+
+    public void beginFormat6() {
+        topics.used(Counter.FORMAT_6, 1);
+    }
+
+    public long count() {
+        return letterRows.count() + open.rows.count();
+    }
+
+    boolean contains(Delivery.Id id) {
+        return open.rows.contains(id) || letterRows.contains(id);
+    }
+
+    /** Removes the row of a message, if it has one. */
+    public void remove(Delivery.Id id) {
+        open.rows.removeIfPresent(id);
+        letterRows.removeIfPresent(id);
     }
 
     /** The delivery limit of a topic. */
@@ -47,7 +70,7 @@ public final class Deliveries {
 
     /** Whether polls may add rows however full the memory is. */
     public boolean areFew() {
-        return all.count() < FEW_ROWS;
+        return count() < FEW_ROWS;
     }
 
     /** Advances {@link #receipt}, beyond the numbers of topics that earlier formats have in its place. */
@@ -60,23 +83,35 @@ public final class Deliveries {
         return (int) ((topics.count(Counter.RECEIPTS) - 1) % RECEIPT_MAX) + 1;
     }
 
-    /** The row of a message that is waiting or out. One that format 3 has delivered has none. */
-    public Optional<Delivery> alive(Delivery.Id id) {
-        return all.find(id).filter(row -> !row.isDead());
+    /** The row that an earlier format has for an open message. One that format 3 has delivered has none. */
+    Optional<DeadLetter> alive(Delivery.Id id) {
+        return letterRows.find(id).filter(row -> !row.isDead());
     }
 
-    public Optional<Delivery> dead(Delivery.Id id) {
-        return all.find(id).filter(Delivery::isDead);
+    public Optional<DeadLetter> dead(Delivery.Id id) {
+        return letterRows.find(id).filter(DeadLetter::isDead);
+    }
+
+    /** The number of the poll that took an open message last. */
+    Optional<Integer> receipt(Delivery.Id id) {
+        return open.rows
+                .find(id)
+                .map(row -> row.attempt().receipt())
+                .or(() -> alive(id).map(DeadLetter::receipt));
     }
 
     public long key(Delivery.Id id) {
-        return all.find(id).map(Delivery::key).orElse(Keyed.NO_KEY);
+        return open.rows
+                .find(id)
+                .map(Delivery::key)
+                .or(() -> letterRows.find(id).map(DeadLetter::key))
+                .orElse(Keyed.NO_KEY);
     }
 
     /** Dead-letters a message; {@code reason} is empty if its consumer has given none. */
     public void bury(Progress from, long offset, int deliveries, String reason, Moment moment) {
         Delivery.Id id = from.id().at(offset);
-        all.put(new Delivery(
+        letterRows.put(new DeadLetter(
                 id,
                 topics.allocate(Counter.DEAD_LETTERS),
                 from.group(),
@@ -85,13 +120,14 @@ public final class Deliveries {
                 moment.timeNanos(),
                 moment.timeNanos() + retentionNanos(from.id().lane()),
                 key(id),
-                all.find(id).map(Delivery::receipt).orElse(0),
+                letterRows.find(id).map(DeadLetter::receipt).orElse(0),
                 0,
                 0,
                 Optional.empty(),
                 false,
                 false,
                 Optional.empty()));
+        open.rows.removeIfPresent(id);
     }
 
     long retentionNanos(TopicPartition.Id lane) {

@@ -3,49 +3,24 @@ package io.windlass.features.queue.state;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.RecordTable;
-import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import java.util.Optional;
 
 /**
- * The one row of a message that a group has opened and not acknowledged.
+ * An open message: one that a group has taken up and not finished. The README of the module draws its life.
  *
- * <pre>
- *   WAITING or RETURNED --poll--> OUT --last nack or timeout--> dead --redrive--> WAITING
- *                                  |--nack or timeout--> WAITING
- *                                  |--nack with a delay--> DELAYED --its end--> WAITING
- *                                  '--leave--> RETURNED
- * </pre>
- *
- * @param number the serial number of a dead letter; 0 for an open message
- * @param group the name of a dead letter's group
- * @param endsAtNanos when the message of a dead letter has expired, unless the retention is raised meanwhile
+ * @param attempt its latest delivery
+ * @param abandoned the number of its deliveries that ended by a timeout or a leave
  * @param key see {@link Keyed}
- * @param receipt the number of the poll that took it last
- * @param holder the hashed id of the member that took it last; 0 for none
- * @param visibleAtNanos the end of the visibility timeout or of the delay
- * @param stage empty for a dead letter, and for a message that {@link Spans} describe
- * @param isLast whether a failure of this delivery makes it a dead letter
  * @param isRedriven whether it was a dead letter, and so does not hold back the committed offset
- * @param replaced the delivery before the last lease, if the message had one
+ * @param replaced the delivery before the latest, in case the poll that has leased it gives no answer
  */
 public record Delivery(
-        Id id,
-        long number,
-        String group,
-        int deliveries,
-        String reason,
-        long diedAtNanos,
-        long endsAtNanos,
-        @Since(4) long key,
-        @Since(4) int receipt,
-        @Since(4) long holder,
-        @Since(5) long visibleAtNanos,
-        @Since(5) Optional<Stage> stage,
-        @Since(5) boolean isLast,
-        @Since(5) boolean isRedriven,
-        @Since(5) Optional<Replaced> replaced) {
-    static final RecordTable<Id, Delivery> ROWS = RecordTable.of("dead-letters", Id.class, Delivery.class);
+        Id id, Stage stage, Attempt attempt, int abandoned, long key, boolean isRedriven, Optional<Replaced> replaced) {
+    static final RecordTable<Id, Delivery> ROWS = RecordTable.of("open-messages", Id.class, Delivery.class);
+
+    /** A leave costs no attempt until the message has been abandoned so often. */
+    static final int FREE_RETURNS = 3;
 
     /** Identifies a row by group ({@code Group.Id.code}) and message position. */
     public record Id(Id128 group, int topic, int partition, long offset) {
@@ -53,6 +28,17 @@ public record Delivery(
             return new Progress.Id(group, topic, partition);
         }
     }
+
+    /**
+     * One delivery to a member.
+     *
+     * @param number from 1; 0 before the first delivery
+     * @param receipt the number of its poll
+     * @param holder the hashed id of its member; 0 for none
+     * @param untilNanos the end of its visibility timeout, or of the delay after it
+     * @param isLast whether its failure makes the message a dead letter
+     */
+    public record Attempt(int number, int receipt, long holder, long untilNanos, boolean isLast) {}
 
     /** The numbers in the receipt of an earlier delivery. */
     public record Replaced(int deliveries, int receipt) {}
@@ -70,17 +56,12 @@ public record Delivery(
         OUT,
         /** It waits for the delay of a nack. */
         @Code(4)
-        DELAYED;
-
-        boolean isTimed() {
-            return this == OUT || this == DELAYED;
-        }
+        DELAYED
     }
 
     /** Creates the row of a message that has had no attempt. */
     public static Delivery waiting(Id id, long key, boolean isRedriven) {
-        return new Delivery(
-                id, 0, "", 0, "", 0, 0, key, 0, 0, 0, Optional.of(Stage.WAITING), false, isRedriven, Optional.empty());
+        return new Delivery(id, Stage.WAITING, new Attempt(0, 0, 0, 0, false), 0, key, isRedriven, Optional.empty());
     }
 
     public static long holderOf(String member) {
@@ -89,75 +70,61 @@ public record Delivery(
 
     /** Returns a copy that is out with {@code member} for its next attempt. */
     public Delivery leased(int poll, long member, long untilNanos, int deliveriesMax) {
-        int attempt = attempts() + 1;
-        return new Delivery(
-                id,
-                0,
-                "",
-                attempt,
-                "",
-                0,
-                0,
-                key,
-                poll,
-                member,
-                untilNanos,
-                Optional.of(Stage.OUT),
-                attempt >= deliveriesMax,
-                isRedriven,
-                deliveries == 0 ? Optional.empty() : Optional.of(new Replaced(deliveries, receipt)));
+        int number = attempts() + 1;
+        return with(
+                Stage.OUT,
+                new Attempt(number, poll, member, untilNanos, number >= deliveriesMax),
+                attempt.number == 0 ? Optional.empty() : Optional.of(new Replaced(attempt.number, attempt.receipt)));
     }
 
     /** Undoes a lease whose poll has not delivered the message, so that its earlier receipt counts again. */
     public Delivery undelivered() {
         Replaced before = replaced.orElse(new Replaced(0, 0));
-        boolean wasReturned = before.deliveries == deliveries;
-        return new Delivery(
-                id,
-                0,
-                "",
-                before.deliveries,
-                "",
-                0,
-                0,
-                key,
-                before.receipt,
-                0,
-                0,
-                Optional.of(wasReturned ? Stage.RETURNED : Stage.WAITING),
-                wasReturned && isLast,
-                isRedriven,
+        boolean wasReturned = before.deliveries == attempt.number;
+        return with(
+                wasReturned ? Stage.RETURNED : Stage.WAITING,
+                new Attempt(before.deliveries, before.receipt, 0, 0, wasReturned && attempt.isLast),
                 Optional.empty());
     }
 
     public Delivery in(Stage next, long untilNanos) {
-        return with(key, Optional.of(next), untilNanos);
+        return with(
+                next,
+                new Attempt(attempt.number, attempt.receipt, attempt.holder, untilNanos, attempt.isLast),
+                replaced);
     }
 
     public Delivery withKey(long hash) {
-        return with(hash, stage, visibleAtNanos);
+        return new Delivery(id, stage, attempt, abandoned, hash, isRedriven, replaced);
     }
 
-    private Delivery with(long hash, Optional<Stage> next, long until) {
-        return new Delivery(
-                id, 0, "", deliveries, "", 0, 0, hash, receipt, holder, until, next, isLast, isRedriven, replaced);
+    Delivery abandonedAgain() {
+        return new Delivery(id, stage, attempt, abandoned + 1, key, isRedriven, replaced);
+    }
+
+    private Delivery with(Stage next, Attempt latest, Optional<Replaced> before) {
+        return new Delivery(id, next, latest, abandoned, key, isRedriven, before);
     }
 
     /** The deliveries that count towards {@code max_deliveries}. */
     public int attempts() {
-        return is(Stage.RETURNED) ? deliveries - 1 : deliveries;
+        return is(Stage.RETURNED) ? attempt.number - 1 : attempt.number;
+    }
+
+    /**
+     * Whether a poll must give it without other messages. The messages of a poll are abandoned together, so only a last
+     * attempt that is alone shows which of them is at fault.
+     */
+    public boolean goesAlone(int deliveriesMax) {
+        return abandoned > 0 && attempts() + 1 >= deliveriesMax;
     }
 
     public boolean is(Stage wanted) {
-        return stage.equals(Optional.of(wanted));
+        return stage == wanted;
     }
 
-    /** Whether its stage ends at {@code visibleAtNanos}. */
+    /** Whether its stage ends at {@link Attempt#untilNanos}. */
     public boolean isTimed() {
-        return stage.filter(Stage::isTimed).isPresent();
-    }
-
-    public boolean isDead() {
-        return number != 0;
+        return is(Stage.OUT) || is(Stage.DELAYED);
     }
 }

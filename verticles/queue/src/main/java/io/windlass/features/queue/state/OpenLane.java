@@ -143,7 +143,7 @@ public final class OpenLane {
 
     /** The first offset from {@code start} on that is open, or begins the backlog of a key with no open message. */
     public long oldest(long start) {
-        long open = Math.min(first(ordinary, start), firstRedriven(start));
+        long open = Math.min(first(ordinary, start), first(redriven, start));
         return drained.isEmpty()
                 ? open
                 : Math.min(open, Math.max(start, drained.first().from()));
@@ -197,8 +197,12 @@ public final class OpenLane {
         return Math.min(first(ordinary, start), Math.max(start, backlogStart()));
     }
 
-    long firstRedriven(long start) {
-        return first(redriven, start);
+    /** The first offset from {@code start} on that waits neither for a delay nor for its key. */
+    long firstDue(long start) {
+        long backlog = drained.isEmpty()
+                ? Long.MAX_VALUE
+                : Math.max(start, drained.first().from());
+        return Math.min(backlog, Math.min(first(out, start), first(unread.isEmpty() ? heads : waiting, start)));
     }
 
     /** The number of messages that some member can take; it is enough to wake so many. */
@@ -212,7 +216,12 @@ public final class OpenLane {
 
     /** Adds or removes a message. */
     void set(Delivery row, boolean isPresent) {
-        Entry entry = new Entry(row.id().offset(), row.key(), !row.isTimed(), row.visibleAtNanos(), row.holder());
+        Entry entry = new Entry(
+                row.id().offset(),
+                row.key(),
+                !row.isTimed(),
+                row.attempt().untilNanos(),
+                row.attempt().holder());
         include(row.isRedriven() ? redriven : ordinary, entry, isPresent);
         include(entry.isWaiting ? waiting : timed, entry, isPresent);
         include(out, entry, isPresent && row.is(Delivery.Stage.OUT));

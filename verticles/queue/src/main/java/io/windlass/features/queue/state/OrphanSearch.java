@@ -20,7 +20,8 @@ public final class OrphanSearch {
     private final Topics topics;
     private final Pass sentIds = new Pass();
     private final Pass producers = new Pass();
-    private final Pass deliveries = new Pass();
+    private final Pass letters = new Pass();
+    private final Pass open = new Pass();
     private final Pass progress = new Pass();
 
     OrphanSearch(Topics topics) {
@@ -29,11 +30,16 @@ public final class OrphanSearch {
 
     /** The orphans in the next slices, if they have any. */
     public Optional<Orphans> next(Deadlines deadlines) {
+        List<Delivery.Id> dead =
+                letters.slice(topics.deliveries.letterRows, row -> row.id().topic(), deadlines);
         Orphans found = new Orphans(
                 sentIds.slice(topics.sentIds, SentId::topicNumber, deadlines),
                 List.of(),
                 producers.slice(topics.producers, Producer::topicNumber, deadlines),
-                deliveries.slice(topics.deliveries.all, row -> row.id().topic(), deadlines),
+                dead.isEmpty()
+                        ? open.slice(
+                                topics.deliveries.open.rows, row -> row.id().topic(), deadlines)
+                        : dead,
                 progress.slice(topics.readers.progress, row -> row.id().topic(), deadlines));
         return found.exist(topics) ? Optional.of(found) : Optional.empty();
     }

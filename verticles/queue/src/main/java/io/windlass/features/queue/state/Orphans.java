@@ -14,7 +14,7 @@ public record Orphans(
         return sentIds.stream().anyMatch(state.sentIds::contains)
                 || delayed.stream().anyMatch(state.delayed::contains)
                 || producers.stream().anyMatch(state.producers::contains)
-                || letters.stream().anyMatch(state.deliveries.all::contains)
+                || letters.stream().anyMatch(state.deliveries::contains)
                 || progress.stream().anyMatch(state.readers.progress::contains);
     }
 
@@ -23,7 +23,7 @@ public record Orphans(
         sentIds.forEach(state.sentIds::removeIfPresent);
         delayed.forEach(state.delayed::removeIfPresent);
         producers.forEach(state.producers::removeIfPresent);
-        letters.forEach(state.deliveries.all::removeIfPresent);
+        letters.forEach(state.deliveries::remove);
         progress.forEach(state.readers.progress::removeIfPresent);
         progress.forEach(state.readers.spans.openKeys::removeIfPresent);
         progress.forEach(state.deliveries.open::forget);

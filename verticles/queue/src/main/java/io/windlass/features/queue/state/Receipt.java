@@ -39,7 +39,9 @@ public record Receipt(String topic, int partition, long offset, int delivery) {
 
     /** The row in which {@code group} has this delivery open, if it still has. */
     public Optional<Delivery> row(Topics state, Group.Id group) {
-        return id(state, group).flatMap(state.deliveries.open::find).filter(row -> row.deliveries() == delivery);
+        return id(state, group)
+                .flatMap(state.deliveries.open::find)
+                .filter(row -> row.attempt().number() == delivery);
     }
 
     /** The same in a lane with {@link Spans}. */

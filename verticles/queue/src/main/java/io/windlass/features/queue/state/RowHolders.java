@@ -46,6 +46,8 @@ public final class RowHolders {
             return ofGroup(backlog.id().progress());
         } else if (row instanceof Delivery delivery) {
             return ofGroup(delivery.id().progress());
+        } else if (row instanceof DeadLetter letter) {
+            return ofGroup(letter.id().progress());
         }
         return Optional.empty();
     }

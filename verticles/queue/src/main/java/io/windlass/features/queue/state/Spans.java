@@ -49,7 +49,7 @@ public final class Spans {
         Map<Long, Long> hashes = keys.byOffset();
         for (Span span : before.spans()) {
             span.offsets()
-                    .forEach(offset -> topics.deliveries.all.put(
+                    .forEach(offset -> topics.deliveries.open.put(
                             staged(id.at(offset), span, hashes.getOrDefault(offset, Keyed.NO_KEY), nowNanos)));
         }
         for (Keyed first : keys.backlogs()) {
@@ -63,29 +63,22 @@ public final class Spans {
 
     private Delivery staged(Delivery.Id id, Span span, long key, long nowNanos) {
         // Format 3 has no row, and the number of the topic in its receipts.
-        Delivery old = topics.deliveries.alive(id).orElseGet(() -> row(id, key, id.topic(), 0));
+        DeadLetter old = topics.deliveries.alive(id).orElseGet(() -> row(id, key, id.topic(), 0));
         Delivery.Stage timed = old.holder() == 0 ? Delivery.Stage.DELAYED : Delivery.Stage.OUT;
         return new Delivery(
                 id,
-                0,
-                "",
-                span.deliveries(),
-                "",
-                0,
+                span.isVisible(nowNanos) ? Delivery.Stage.WAITING : timed,
+                new Delivery.Attempt(
+                        span.deliveries(), old.receipt(), old.holder(), span.visibleAtNanos(), span.isLast()),
                 0,
                 key,
-                old.receipt(),
-                old.holder(),
-                span.visibleAtNanos(),
-                Optional.of(span.isVisible(nowNanos) ? Delivery.Stage.WAITING : timed),
-                span.isLast(),
                 span.isBack(),
                 Optional.empty());
     }
 
     /** Creates the row that format 4 keeps beside a span. */
-    public static Delivery row(Delivery.Id id, long key, int receipt, long holder) {
-        return new Delivery(
+    public static DeadLetter row(Delivery.Id id, long key, int receipt, long holder) {
+        return new DeadLetter(
                 id, 0, "", 0, "", 0, 0, key, receipt, holder, 0, Optional.empty(), false, false, Optional.empty());
     }
 
@@ -120,7 +113,7 @@ public final class Spans {
             if (topics.deliveries.isRevised() && id.offset() < before.next()) {
                 release(topics.deliveries.dead(id).orElseThrow());
             } else {
-                topics.deliveries.all.remove(id);
+                topics.deliveries.remove(id);
             }
             Progress after = before.and(Span.of(id.offset(), id.offset() + 1, true));
             progress.put(after);
@@ -136,12 +129,12 @@ public final class Spans {
         progress.put(before.replaced(offset, offset + 1, span, change.apply(span.between(offset, offset + 1))));
     }
 
-    private void release(Delivery held) {
-        topics.deliveries.all.put(row(held.id(), held.key(), held.receipt(), 0));
+    private void release(DeadLetter held) {
+        topics.deliveries.letterRows.put(row(held.id(), held.key(), held.receipt(), 0));
     }
 
     private void close(Delivery.Id id) {
-        topics.deliveries.alive(id).ifPresent(row -> topics.deliveries.all.remove(id));
+        topics.deliveries.alive(id).ifPresent(row -> topics.deliveries.remove(id));
     }
 
     /** The offsets since the start of the oldest backlog. */
@@ -234,7 +227,7 @@ public final class Spans {
     public long holder(Progress progress, Span span) {
         return topics.deliveries
                 .alive(progress.id().at(span.from()))
-                .map(Delivery::holder)
+                .map(DeadLetter::holder)
                 .orElse(0L);
     }
 

@@ -33,7 +33,7 @@ public final class Topics {
                             SentId.ROWS,
                             Delayed.ROWS,
                             Producer.ROWS,
-                            Delivery.ROWS),
+                            DeadLetter.ROWS),
                     ConsumerGroups.TABLES,
                     List.of(
                             StoredIndex.ROWS,
@@ -48,7 +48,7 @@ public final class Topics {
                     Transactions.TABLES,
                     TimeBounds.TABLES,
                     List.of(LargeBatch.ROWS, OffsetGaps.ROWS, RosterEntry.ROWS, PolledLane.ROWS, Backlog.ROWS),
-                    List.of(Epochs.ROWS))
+                    List.of(Epochs.ROWS, Delivery.ROWS))
             .flatMap(List::stream)
             .toList();
 
@@ -205,6 +205,7 @@ public final class Topics {
         topics.remove(topic.id());
         messageIds.removed(topic);
         configs.remove(topic);
+        counters.removeIfPresent(Counter.TOPIC_DELIVERED_UNTIL - topic.number());
         spreads.changed(topic, Optional.empty());
         allocate(Counter.CHANGES);
         for (TopicPartition lane : lanes(topic).toList()) {

@@ -23,7 +23,7 @@ public final class ConfigType implements FieldType<TopicConfig> {
         Map<String, TopicConfig.Entry> entries = new TreeMap<>();
         for (Map.Entry<?, ?> member : members.entrySet()) {
             String setting = member.getKey().toString();
-            if (TopicSetting.named(setting).isEmpty()) {
+            if (TopicSetting.named(setting).isEmpty() && !NULL.equals(member.getValue())) {
                 return new Read.Bad<>(
                         TopicSetting.refusal(setting, "is none of " + settings().toList()));
             }

@@ -125,7 +125,7 @@ public final class MessageDecoder {
             next[0] = at + 1;
             return visitor.take(at, message);
         };
-        try (RecordBatchReader records = new RecordBatchReader(logged.batch(), unpacker)) {
+        try (RecordBatchReader records = new RecordBatchReader(logged.batch(), unpacker.caching())) {
             try {
                 return visit(records, logged, offset, noting);
             } finally {

@@ -277,7 +277,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         }
 
         private long offset(Part part) {
-            if (part.isEarly(moment.timeNanos()) || state.schedule.isBehind(part.deliverAtNanos)) {
+            if (part.isEarly(moment.timeNanos()) || state.schedule.isBehind(topic, part.deliverAtNanos)) {
                 return SentId.DELAYED;
             }
             long offset = ends.computeIfAbsent(

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.topics;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.LargeBatch;
@@ -33,6 +34,7 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
             Shapes.list(Result.of(
                     Result.Member.of("partition", Shapes.whole(0, 2)),
                     Result.Member.of("offset", Shapes.whole(0, 17)).orNull(),
+                    Result.Member.of("duplicate", Shapes.flag(true)).sometimes(),
                     Result.Member.of("dropped", Shapes.text("other-content")).sometimes()))));
 
     /**
@@ -100,21 +102,28 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
             for (int behind = 0; behind < indexes.size(); behind++) {
                 results.put(
                         indexes.get(behind),
-                        put.isNew ? result(put.partition, put.offset + behind) : repeated(state, put));
+                        put.isNew
+                                ? result(put.partition, put.offset + behind)
+                                : repeated(state, put, cause.parts().get(i).id()));
             }
         }
         return Answer.done(out -> out.list("results", List.copyOf(results.values())));
     }
 
-    /** The result for a known id, which tells if no reader will get the message. */
-    private Document repeated(Topics state, Put put) {
+    /** The result for a known id, which also tells if no reader will get the message. */
+    private Document repeated(Topics state, Put put, Optional<Id128> id) {
         boolean isOther = put.partition < 0;
         int partition = isOther ? ~put.partition : put.partition;
-        long start = state.lane(state.topics.find(cause.topic()).orElseThrow(), partition)
-                .start();
+        Topic topic = state.topics.get(cause.topic());
+        // The id of a delayed message leaves this table without an offset only after a purge.
+        boolean isDeleted = put.offset == SentId.DELAYED
+                ? id.filter(one -> state.sentIds.contains(new SentId.Id(topic.number(), one)))
+                        .isEmpty()
+                : put.offset < state.lane(topic, partition).start();
         return out -> {
             result(partition, put.offset).write(out);
-            if (isOther || (put.offset != SentId.DELAYED && put.offset < start)) {
+            out.flag("duplicate", true);
+            if (isOther || isDeleted) {
                 out.text("dropped", isOther ? "other-content" : "deleted");
             }
         };

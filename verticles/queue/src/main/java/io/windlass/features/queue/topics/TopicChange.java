@@ -6,7 +6,9 @@ import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.state.topic.TopicSetting;
 import io.windlass.features.queue.state.topic.TopicSettings;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.spi.queue.TopicCatalog;
 import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
 import io.windlass.kernel.spi.queue.TopicCatalog.Mode;
 import java.util.HashSet;
@@ -14,11 +16,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The creation or change of a topic. It keeps what it does not name. */
 public record TopicChange(
         Topic.Id id, Mode mode, Optional<Integer> partitions, Optional<Integer> maxDeliveries, List<Edit> edits) {
     private static final int CHARS_MAX = 100;
+
+    /** Returns a copy that deletes no unknown setting, and names none that a node of {@code cluster} could fail on. */
+    public TopicChange in(SharedTable.Source cluster) {
+        Predicate<Edit> counts = edit -> TopicSetting.named(edit.name())
+                .map(known -> cluster.writes(6) || !TopicSetting.OF_KAFKA_4.contains(known))
+                .orElse(edit.operation() != TopicCatalog.Operation.DELETE);
+        return new TopicChange(
+                id,
+                mode,
+                partitions,
+                maxDeliveries,
+                edits.stream().filter(counts).toList());
+    }
 
     /** The refusal that needs no rows. It comes first, and bounds the size of the command. */
     public Optional<Answer> fault() {

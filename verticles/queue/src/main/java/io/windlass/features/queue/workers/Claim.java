@@ -9,6 +9,7 @@ import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -60,33 +61,42 @@ public record Claim(Worker worker, List<Work.Lane> lanes, long visibleNanos, boo
         List<Portion> picked = new ArrayList<>();
         long room = worker.limit();
         for (int i = 0; i < lanes.size() && room > 0; i++) {
-            for (Portion portion : pick(state, lanes.get(i), room)) {
+            Picked ofLane = pick(state, lanes.get(i), room);
+            for (Portion portion : ofLane.portions) {
                 portion.appendTo(picked);
-                room -= portion.count();
+                room = ofLane.isAlone ? 0 : room - portion.count();
             }
         }
         return LeaseOffsets.of(worker, picked, visibleNanos, LeaseOffsets.NO_GAP)
                 .decide(state, moment);
     }
 
-    private List<Portion> pick(Topics state, Work.Lane offer, long room) {
+    private record Picked(List<Portion> portions, boolean isAlone) {}
+
+    private Picked pick(Topics state, Work.Lane offer, long room) {
         Optional<GroupLane> found = GroupLane.find(state, group(), offer.name())
                 .filter(lane -> lane.id().lane().equals(offer.id()) && isSettled(state, lane.id()));
+        List<Portion> picked = new ArrayList<>();
         if (found.isEmpty()) {
-            return List.of();
+            return new Picked(picked, false);
         }
         GroupLane lane = found.get();
-        List<Portion> picked = ready(state.deliveries.open, lane)
-                .limit(room)
-                .map(row -> new Portion(
-                        offer.topic(), offer.id(), row.id().offset(), row.id().offset() + 1, row.attempts(), false))
-                .collect(Collectors.toCollection(ArrayList::new));
+        int deliveriesMax = state.deliveries.limit(new Topic.Id(group().tenant(), offer.topic()));
+        for (Delivery row : ready(state.deliveries.open, lane).limit(room).toList()) {
+            long offset = row.id().offset();
+            Portion one = new Portion(offer.topic(), offer.id(), offset, offset + 1, row.attempts(), false);
+            if (row.goesAlone(deliveriesMax)) {
+                boolean isFirst = picked.isEmpty() && room == worker.limit();
+                return new Picked(isFirst ? List.of(one) : picked, isFirst);
+            }
+            picked.add(one);
+        }
         long next = lane.progress().next();
         long count = Math.min(room - picked.size(), Math.max(offer.end(), state.stableEnd(lane.partition())) - next);
         if (takesNew && count > 0 && lane.admitsNew(worker)) {
             picked.add(offer.portion(next, next + count));
         }
-        return picked;
+        return new Picked(picked, false);
     }
 
     /** The order of a partition depends on all its messages, so it needs an index that lacks no change. */

@@ -16,8 +16,9 @@ import java.util.Map;
  * The result of a lease. It travels as the numbers of an answer, which may come from another node.
  *
  * @param receipt see {@link BoundReceipt#topic}
+ * @param isAlone see {@link Delivery#goesAlone}
  */
-public record Claimed(int receipt, List<Portion> portions) {
+public record Claimed(int receipt, List<Portion> portions, boolean isAlone) {
     /** Reads the answer to a lease in some of {@code lanes}. */
     public static Claimed of(Answer answer, List<Work.Lane> lanes) {
         Map<Integer, String> topics = new HashMap<>();
@@ -29,7 +30,7 @@ public record Claimed(int receipt, List<Portion> portions) {
                 items.forEach(item -> portions.add(portion(item, topics)));
             }
         });
-        return new Claimed((int) AnswerNumbers.of(answer, "receipt"), portions);
+        return new Claimed((int) AnswerNumbers.of(answer, "receipt"), portions, AnswerNumbers.of(answer, "alone") == 1);
     }
 
     private static Portion portion(Document item, Map<Integer, String> topics) {
@@ -48,6 +49,7 @@ public record Claimed(int receipt, List<Portion> portions) {
     Answer answer() {
         return Answer.done(out -> {
             out.number("receipt", receipt);
+            out.number("alone", isAlone ? 1 : 0);
             out.list("portions", portions.stream().map(Claimed::document).toList());
         });
     }

@@ -3,6 +3,7 @@ package io.windlass.features.queue.workers;
 import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.OpenMessages;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueEvent;
@@ -11,7 +12,6 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * Ends leases without a receipt from their member. Those that have ended already stay as they are.
  *
  * @param done offsets without a message, and messages that are acknowledged on delivery
- * @param returned messages that come again, without the loss of an attempt
+ * @param returned the messages of a member that has left
  * @param undelivered messages that their poll has left out of its answer
  * @param tooLarge messages that no poll can carry, and that become dead letters
  */
@@ -54,7 +54,8 @@ public record EndLeases(List<Held> done, List<Held> returned, List<Held> undeliv
                 .filter(one -> state.deliveries
                         .open
                         .find(one.id)
-                        .filter(row -> row.is(Delivery.Stage.OUT) && (row.receipt() ^ incarnation) == one.receipt)
+                        .filter(row ->
+                                row.is(Delivery.Stage.OUT) && (row.attempt().receipt() ^ incarnation) == one.receipt)
                         .isPresent())
                 .toList();
     }
@@ -64,21 +65,18 @@ public record EndLeases(List<Held> done, List<Held> returned, List<Held> undeliv
     public record LeasesEnded(EndLeases cause) implements QueueEvent {
         @Override
         public void evolve(Topics state, Moment moment) {
-            Records<Delivery.Id, Delivery> rows = state.deliveries.all;
-            for (Held one : cause.returned) {
-                Delivery row = rows.get(one.id);
-                rows.put(row.in(Delivery.Stage.RETURNED, row.visibleAtNanos()));
-            }
+            OpenMessages rows = state.deliveries.open;
+            cause.returned.forEach(one -> rows.giveBack(rows.get(one.id), moment));
             cause.undelivered.forEach(one -> rows.put(rows.get(one.id).undelivered()));
             for (Held one : cause.tooLarge) {
                 state.deliveries.bury(
                         state.readers.progress.get(one.id.progress()),
                         one.id.offset(),
-                        rows.get(one.id).deliveries(),
+                        rows.get(one.id).attempt().number(),
                         TOO_LARGE,
                         moment);
             }
-            cause.done.forEach(one -> rows.removeIfPresent(one.id));
+            cause.done.forEach(one -> state.deliveries.remove(one.id));
         }
 
         @Override
@@ -98,7 +96,8 @@ public record EndLeases(List<Held> done, List<Held> returned, List<Held> undeliv
                     .flatMap(lane ->
                             rows.deliveries.open.lane(lane).heldBy(holder).mapToObj(lane::at))
                     .limit(Deliveries.BATCH_MAX)
-                    .map(id -> new Held(id, rows.deliveries.all.get(id).receipt() ^ rows.incarnation()))
+                    .map(id ->
+                            new Held(id, rows.deliveries.open.get(id).attempt().receipt() ^ rows.incarnation()))
                     .toList();
             return held.isEmpty()
                     ? ConvertSpans.due(rows, lanes.stream())

@@ -4,6 +4,7 @@ import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.OpenLane;
+import io.windlass.features.queue.state.OpenMessages;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueEvent;
@@ -84,7 +85,7 @@ public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, l
     }
 
     private boolean isDue(Topics state, Delivery row) {
-        return (row.isTimed() && row.visibleAtNanos() <= nowNanos)
+        return (row.isTimed() && row.attempt().untilNanos() <= nowNanos)
                 || (!row.is(Delivery.Stage.OUT) && state.deliveries.isObsolete(row.id()));
     }
 
@@ -93,16 +94,10 @@ public record ExpireMessages(List<Delivery.Id> ids, List<Progress.Id> emptied, l
     public record MessagesExpired(ExpireMessages cause) implements QueueEvent {
         @Override
         public void evolve(Topics state, Moment moment) {
-            Deliveries rows = state.deliveries;
-            for (Delivery.Id id : cause.ids) {
-                if (rows.isObsolete(id)) {
-                    rows.all.remove(id);
-                } else {
-                    rows.open.fail(rows.all.get(id), 0, Deliveries.SILENCE, moment);
-                }
-            }
-            cause.emptied.forEach(rows.open::removeBacklogs);
-            cause.emptied.forEach(rows.open::continueReset);
+            OpenMessages open = state.deliveries.open;
+            cause.ids.forEach(id -> open.timeOut(id, moment));
+            cause.emptied.forEach(id -> open.countExpired(id, open.removeBacklogs(id)));
+            cause.emptied.forEach(open::continueReset);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.WaitingPolls;
 import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.RosterEntry;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
@@ -21,7 +22,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Waits until a log has {@link Work} for a member. The work is empty after a rebalance, and missing after a timeout.
+ * Waits until a log has {@link Work} for a member. The work is empty after a rebalance or a leave, and missing after a
+ * timeout.
  *
  * @param known the state of the group from which the member has its lanes
  * @param nowNanos the time of the poll; an idle log knows only that of its last event
@@ -52,10 +54,11 @@ public record FindWork(
         if (Logs.areElsewhere(rows, worker.group().tenant(), names.stream())) {
             return new Finding.Found<>(SharedTable.STALE);
         }
-        Optional<Group> assigner = worker.isCoordinator() && worker.share() == Sharing.PARTITIONS
-                ? Optional.of(rows.readers.group(worker.group()))
-                : Optional.empty();
-        if (assigner.filter(group -> !group.state().equals(known)).isPresent()) {
+        Optional<Group> coordinated = Optional.of(worker.group())
+                .filter(any -> worker.isCoordinator())
+                .map(rows.readers::group);
+        if (coordinated.filter(group -> hasChanged(rows, group)).isPresent()) {
+            new PassOn(worker.group(), names).wake(rows);
             return Lookup.done(found, new Work(List.of(), List.of()));
         }
         List<GroupLane> all = names.stream()
@@ -78,7 +81,13 @@ public record FindWork(
         if (!scans.isEmpty() && isOwn(rows, scans.get(0), timeNanos)) {
             return KeyScan.run(rows, worker, scans, unpacker, opening -> found.accept(work.and(opening)));
         }
-        return work.isEmpty() ? await(rows, all, assigner) : Lookup.done(found, work);
+        return work.isEmpty() ? await(rows, all, coordinated) : Lookup.done(found, work);
+    }
+
+    private boolean hasChanged(Topics rows, Group group) {
+        return worker.share() == Sharing.PARTITIONS
+                ? !group.state().equals(known)
+                : !rows.readers.isMember(group, worker.member());
     }
 
     /** A poll that can wait leaves a scan to the one that has begun it. */
@@ -116,7 +125,7 @@ public record FindWork(
                         ExpireMessages.due(rows, lanes.stream().map(GroupLane::open), Deadlines.at(timeNanos), 1));
     }
 
-    private Finding<Topics> await(Topics rows, List<GroupLane> lanes, Optional<Group> assigner) {
+    private Finding<Topics> await(Topics rows, List<GroupLane> lanes, Optional<Group> coordinated) {
         if (!mayWait()) {
             return Lookup.done();
         }
@@ -124,20 +133,31 @@ public record FindWork(
                 worker.group().code(),
                 worker.share(),
                 lanes.stream().map(lane -> lane.id().lane()).toList());
-        Finding.News rebalance =
-                rows.readers.arrivals.in(assigner.map(Group::number).stream().toList());
+        Finding.News change =
+                worker.share() == Sharing.PARTITIONS
+                        ? rows.readers.arrivals.in(
+                                coordinated.map(Group::number).stream().toList())
+                        : rows.readers.entryChanges.in(coordinated
+                                .flatMap(group -> rows.readers.entries.find(group, worker.member()))
+                                .map(RosterEntry::id)
+                                .stream()
+                                .toList());
         return new Finding.Awaited<>(
-                rows.readers.polls.in(subscription, worker.limit()).or(rebalance), waitNanos, Logs.DONE);
+                rows.readers.polls.in(subscription, worker.limit()).or(change), waitNanos, Logs.DONE);
     }
 
     /** Wakes other polls in place of one that has found work and does not take it. */
     public record PassOn(Group.Id group, List<Broker.NamedPartition> names) implements Lookup<Topics, Void> {
         @Override
         public Finding<Topics> ask(Topics rows, Moment now, Consumer<Void> found) {
+            wake(rows);
+            return Lookup.done();
+        }
+
+        void wake(Topics rows) {
             names.stream()
                     .flatMap(name -> rows.lane(group.tenant(), name).stream())
                     .forEach(lane -> rows.readers.polls.changed(Progress.Id.of(group, lane.id()), 0));
-            return Lookup.done();
         }
     }
 }

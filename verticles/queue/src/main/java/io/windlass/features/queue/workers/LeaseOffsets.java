@@ -78,8 +78,8 @@ public record LeaseOffsets(Take take, long holder, long gapFrom) implements Free
             int receipt = rows.receipt();
             for (long offset = portion.from(); offset < portion.to(); offset++) {
                 Delivery.Id id = progress.id().at(offset);
-                Delivery before = portion.isNew() ? Delivery.waiting(id, Keyed.UNREAD, false) : rows.all.get(id);
-                rows.all.put(
+                Delivery before = portion.isNew() ? Delivery.waiting(id, Keyed.UNREAD, false) : rows.open.get(id);
+                rows.open.put(
                         before.leased(receipt, cause.holder, moment.timeNanos() + take.visibleNanos(), deliveriesMax));
             }
             if (portion.isNew()) {
@@ -89,7 +89,16 @@ public record LeaseOffsets(Take take, long holder, long gapFrom) implements Free
 
         @Override
         public Answer answer(Topics state, Moment moment) {
-            return new Claimed(state.deliveries.receipt() ^ state.incarnation(), cause.take.portions()).answer();
+            Portion first = cause.take.portions().get(0);
+            boolean isAlone = !first.isNew()
+                    && state.deliveries
+                            .open
+                            .find(Progress.Id.of(cause.take.group(), first.lane())
+                                    .at(first.from()))
+                            .filter(row -> row.abandoned() > 0 && row.attempt().isLast())
+                            .isPresent();
+            return new Claimed(state.deliveries.receipt() ^ state.incarnation(), cause.take.portions(), isAlone)
+                    .answer();
         }
     }
 }

@@ -40,7 +40,18 @@ public record OpenByKey(Group.Id group, boolean isCoordinator, List<Scanned> lan
             boolean wereOpen,
             List<Keyed> revived,
             List<Backlog> before,
-            List<Backlog> after) {}
+            List<Backlog> after) {
+        /** The messages that the backlogs had counted, and that the scan has not found. */
+        long missing() {
+            return before.stream().anyMatch(one -> one.uncounted() > 0)
+                    ? 0
+                    : count(before) - count(after) - opened.size();
+        }
+
+        private static long count(List<Backlog> backlogs) {
+            return backlogs.stream().mapToLong(Backlog::count).sum();
+        }
+    }
 
     /** Without a reserve, a group goes on only in the partitions that it has read before. */
     @Override
@@ -88,23 +99,21 @@ public record OpenByKey(Group.Id group, boolean isCoordinator, List<Scanned> lan
                 if (!cause.isCoordinator) {
                     state.readers.retain(cause.group, scanned.lane, moment);
                 }
-                store(
-                        state.deliveries,
-                        state.readers.progress(
-                                cause.group, state.lane(scanned.lane).orElseThrow()),
-                        scanned);
+                TopicPartition lane = state.lane(scanned.lane).orElseThrow();
+                Progress progress = state.readers.progress(cause.group, lane);
+                store(state.deliveries, progress, scanned);
+                state.deliveries.open.countExpired(progress.id(), lane.start() > 0 ? scanned.missing() : 0);
             }
         }
 
         private static void store(Deliveries rows, Progress progress, Scanned scanned) {
-            scanned.revived.forEach(
-                    one -> rows.all.removeIfPresent(progress.id().at(one.offset())));
+            scanned.revived.forEach(one -> rows.remove(progress.id().at(one.offset())));
             for (Keyed one : scanned.opened) {
                 Delivery.Id id = progress.id().at(one.offset());
                 if (scanned.wereOpen) {
-                    rows.open.find(id).ifPresent(row -> rows.all.put(row.withKey(one.hash())));
+                    rows.open.find(id).ifPresent(row -> rows.open.put(row.withKey(one.hash())));
                 } else {
-                    rows.all.put(Delivery.waiting(id, one.hash(), false));
+                    rows.open.put(Delivery.waiting(id, one.hash(), false));
                 }
             }
             scanned.before.forEach(one -> rows.open.backlogs.removeIfPresent(one.id()));

@@ -96,7 +96,7 @@ class DeadLettersTest {
         refuse("orders-0-0-2");
         shop.pass(Duration.ofDays(15));
         assertFalse(letters().contains("poison"));
-        assertEquals(0, shop.state().deliveries.all.count());
+        assertEquals(0, shop.state().deliveries.count());
     }
 
     @Test

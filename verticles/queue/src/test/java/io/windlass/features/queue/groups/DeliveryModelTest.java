@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.state.Deliveries;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
@@ -26,6 +29,7 @@ class DeliveryModelTest {
     private static final Pattern OFFSET = Pattern.compile("\"offset\":(\\d+)");
     private static final String LETTERS = " /v1/topics/{topic}/dead-letters";
     private static final int DELIVERIES = 2;
+    private static final Progress.Id LANE = new Progress.Id(new Group.Id(0, "shipping").code(), 1, 0);
 
     private final Shop shop = new Shop();
     private final List<Job> jobs = new ArrayList<>();
@@ -41,6 +45,7 @@ class DeliveryModelTest {
         private boolean isDelayed;
         private boolean isReturned;
         private int deliveries;
+        private int abandoned;
         private String holder = "";
         private String receipt = "";
 
@@ -50,8 +55,13 @@ class DeliveryModelTest {
             isDelayed = false;
             isReturned = false;
             deliveries = 0;
+            abandoned = 0;
             holder = "";
             receipt = "";
+        }
+
+        boolean goesAlone() {
+            return abandoned > 0 && deliveries + (isReturned ? 0 : 1) >= DELIVERIES;
         }
 
         void fail() {
@@ -77,6 +87,13 @@ class DeliveryModelTest {
         int upgrade = random.nextBoolean() ? 0 : random.nextInt(200);
         for (int step = 0; step < 250; step++) {
             shop.live().requestFormat = step < upgrade ? 4 : 5;
+            // The log has format 5 for a while, but a group gets its roster first.
+            boolean hasRoster = shop.state()
+                    .readers
+                    .group(new Group.Id(0, "shipping"))
+                    .roster()
+                    .isPresent();
+            shop.live().fallBack(step >= upgrade && step < upgrade * 3 / 2 && hasRoster);
             String member = "m" + random.nextInt(2);
             int dice = random.nextInt(20);
             if (dice < 3) {
@@ -105,7 +122,7 @@ class DeliveryModelTest {
         }
         deleteGroup();
         shop.tick(1);
-        assertEquals(0, shop.state().deliveries.all.count());
+        assertEquals(0, shop.state().deliveries.count());
         FeatureContract.checkReplay(
                 shop.live().feature(), shop.live(), shop.live().log().size() / 2);
     }
@@ -162,6 +179,7 @@ class DeliveryModelTest {
             case 7, 8 -> leave(member);
             default -> {
                 shop.pass(Duration.ofSeconds(31));
+                jobs.stream().filter(job -> !job.holder.isEmpty()).forEach(this::abandon);
                 jobs.stream().filter(job -> !job.isReturned).forEach(Job::fail);
             }
         }
@@ -244,12 +262,15 @@ class DeliveryModelTest {
                 .limit(limit)
                 .map(job -> job.offset)
                 .toList();
+        int together = (int)
+                free.stream().takeWhile(offset -> !jobs.get(offset).goesAlone()).count();
+        boolean isAlone = together == 0 && !free.isEmpty();
         List<Integer> given = take(member, share, limit).stream()
                 .map(receipt -> receipts.get(receipt).offset)
                 .toList();
         boolean mustWait =
                 share.equals("partitions") && (isHeld || !shop.group().contains("\"member\":\"" + member + "\"}"));
-        assertEquals(mustWait ? List.of() : free, given);
+        assertEquals(mustWait ? List.of() : free.subList(0, isAlone ? 1 : together), given);
         assertLag();
     }
 
@@ -290,13 +311,20 @@ class DeliveryModelTest {
     private void leave(String member) {
         shop.leave(member);
         for (Job job : jobs) {
-            if (job.holder.equals(member) && isUpgraded()) {
+            if (job.holder.equals(member)) {
+                abandon(job);
                 job.holder = "";
-                job.isReturned = true;
-            } else if (job.holder.equals(member)) {
-                job.fail();
+                job.isReturned = isUpgraded() && job.abandoned <= 3;
+                if (!job.isReturned) {
+                    job.fail();
+                }
             }
         }
+    }
+
+    private void abandon(Job job) {
+        Deliveries rows = shop.state().deliveries;
+        job.abandoned += rows.hasFormat6() && rows.open.isPolled(LANE) ? 1 : 0;
     }
 
     private boolean isUpgraded() {

@@ -52,7 +52,7 @@ class SentAndReadTest {
 
     @Test
     void aKnownIdWithOtherContentOrADeletedMessageIsReported() {
-        String first = shop.send("orders", "message_id", "1", "value", "a");
+        String first = shop.send("orders", "message_id", "1", "value", "a").replace("}]", ",\"duplicate\":true}]");
         shop.pass(Duration.ofSeconds(5));
         assertEquals(first, shop.send("orders", "message_id", "1", "value", "a"));
         assertEquals(

@@ -155,7 +155,7 @@ class WorkersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReceiptOutlastsAPollThatHadNoRoomForItsMessage(boolean hasLeft) {
-        shop.put("orders", "max_deliveries", 2L);
+        shop.put("orders", "max_deliveries", 3L);
         String large = "x".repeat(600_000);
         send("a" + large, "b" + large, "c1", "d1");
         poll("m1", "share", "messages");

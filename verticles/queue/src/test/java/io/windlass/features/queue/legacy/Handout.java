@@ -154,7 +154,8 @@ public final class Handout {
                         new Receipt(reach.topic(), partition, offset, delivery),
                         reach.lane().topic() ^ incarnation)
                 .words();
-        offered.add(new Polled.Given(reach.topic(), ReadMessage.of(partition, offset, content), delivery, receipt));
+        offered.add(new Polled.Given(
+                reach.topic(), ReadMessage.of(partition, offset, content), delivery, receipt, Optional.empty()));
         offeredBytes += content.bytes();
     }
 
@@ -187,6 +188,6 @@ public final class Handout {
     /** Returns a copy whose receipt ends in the number of its poll. */
     private static Polled.Given numbered(Polled.Given one, long number) {
         String start = one.receipt().substring(0, one.receipt().lastIndexOf('.') + 1);
-        return new Polled.Given(one.topic(), one.message(), one.delivery(), start + number);
+        return new Polled.Given(one.topic(), one.message(), one.delivery(), start + number, Optional.empty());
     }
 }

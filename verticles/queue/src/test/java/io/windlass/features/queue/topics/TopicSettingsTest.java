@@ -236,4 +236,14 @@ class TopicSettingsTest {
     private Map<String, String> config() {
         return topics().get(0).config();
     }
+
+    @Test
+    void theSettingsOfKafka4AreKnownAndAnUnknownOneCanBeDeleted() {
+        Shop shop = new Shop();
+        Map<String, Object> config = Map.of("remote.copy.lag.ms", "5", "vendor.tier", FieldType.NULL);
+
+        assertTrue(shop.put("new", "config", config).contains("\"config\":{\"remote.copy.lag.ms\":\"5\"}"));
+        shop.live().requestFormat = 5;
+        assertTrue(shop.put("old", "config", config).endsWith("\"max_deliveries\":5}"));
+    }
 }

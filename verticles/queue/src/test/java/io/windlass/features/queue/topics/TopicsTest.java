@@ -33,7 +33,9 @@ class TopicsTest {
         shop.put("orders");
         shop.send("orders", "value", "other");
         String first = shop.send("orders", "value", "paid", "message_id", "m-1");
-        assertEquals(first, shop.send("orders", "value", "paid", "message_id", "m-1"));
+        assertEquals(
+                first.replace("}]", ",\"duplicate\":true}]"),
+                shop.send("orders", "value", "paid", "message_id", "m-1"));
         List<Map<String, Object>> both = List.of(Map.of("message_id", "m-2"), Map.of("message_id", "m-2"));
         shop.sendAll("orders", both);
         assertHas(shop.read("orders", 0), "end_offset", 3);
@@ -54,7 +56,9 @@ class TopicsTest {
 
             String answer = shop.send("orders", "message_id", id).replace(",\"dropped\":\"deleted\"", "");
 
-            assertEquals(isKnown, answer.equals(answers.put(id, answer)), id + " at " + hour);
+            assertEquals(isKnown, answer.contains("duplicate"));
+            String place = answer.replace(",\"duplicate\":true", "");
+            assertEquals(isKnown, place.equals(answers.put(id, place)), id + " at " + hour);
             if (!isKnown) {
                 sentAtHour.put(id, hour);
             }

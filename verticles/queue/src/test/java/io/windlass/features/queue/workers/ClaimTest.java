@@ -120,7 +120,7 @@ class ClaimTest {
 
         shop.seek("latest");
 
-        assertEquals(0, shop.state().deliveries.all.count());
+        assertEquals(0, shop.state().deliveries.count());
         FeatureContract.checkReplay(shop.live().feature(), shop.live(), 0);
     }
 
@@ -130,10 +130,10 @@ class ClaimTest {
 
         shop.seek("latest");
 
-        assertEquals(2_500, shop.state().deliveries.all.count());
+        assertEquals(2_500, shop.state().deliveries.count());
         assertEquals(0, lag());
         IntStream.range(0, 3).forEach(turn -> shop.pass(Duration.ofSeconds(1)));
-        assertEquals(0, shop.state().deliveries.all.count());
+        assertEquals(0, shop.state().deliveries.count());
         FeatureContract.checkReplay(shop.live().feature(), shop.live(), 0);
     }
 
@@ -145,7 +145,7 @@ class ClaimTest {
 
         shop.poll("m", "share", "messages", "limit", 2L);
 
-        assertEquals(2, shop.state().deliveries.all.count());
+        assertEquals(2, shop.state().deliveries.count());
         assertEquals(3_500, lag());
         assertEquals(List.of(2L), claim(Sharing.MESSAGES));
     }
@@ -160,9 +160,9 @@ class ClaimTest {
                         GROUP, List.of(Progress.Id.of(GROUP, LANES.get(0).id())), false));
         shop.live().commitAll();
 
-        assertEquals(2_500, shop.state().deliveries.all.count());
+        assertEquals(2_500, shop.state().deliveries.count());
         IntStream.range(0, 3).forEach(turn -> shop.pass(Duration.ofSeconds(1)));
-        assertEquals(0, shop.state().deliveries.all.count());
+        assertEquals(0, shop.state().deliveries.count());
         assertFalse(shop.state()
                 .deliveries
                 .open

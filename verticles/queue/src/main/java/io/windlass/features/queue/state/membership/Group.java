@@ -42,7 +42,7 @@ public record Group(
 
     static final int CHANGES_MAX = 10;
 
-    /** An empty, unused group is deleted after 30 days. */
+    /** An empty, unused group is deleted after 30 days, unless it has work left. */
     private static final long IDLE_NANOS = 30 * 86_400_000_000_000L;
 
     private static final Holder.Kind HOLDER =

@@ -133,9 +133,20 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
             ofFiles("file.delete.delay.ms", "60000", SettingValues.longs(0)),
             ofFiles("preallocate", "false", SettingValues.FLAG));
 
+    /** The settings that came with Kafka 4, which a node of format 5 does not know. */
+    public static final List<TopicSetting> OF_KAFKA_4 = List.of(
+            met("remote.copy.lag.ms", "0", SettingValues.longs(-1), UNTIERED),
+            met("remote.copy.lag.bytes", "-1", SettingValues.longs(-1), UNTIERED),
+            met("errors.deadletterqueue.group.enable", "false", SettingValues.FLAG, "There are no share groups."),
+            met(
+                    "max.decompressed.message.bytes",
+                    "2147483639",
+                    SettingValues.ints(1, 2_147_483_639),
+                    "One limit holds for the decompressed batches of all topics."));
+
     /** All settings. */
     public static final List<TopicSetting> ALL =
-            Stream.concat(PRESENT.stream(), MISSING.stream()).toList();
+            Stream.of(PRESENT, MISSING, OF_KAFKA_4).flatMap(List::stream).toList();
 
     private static TopicSetting obeyed(String name, String usual, SettingValues values, String about) {
         return new TopicSetting(name, usual, values, true, about);
