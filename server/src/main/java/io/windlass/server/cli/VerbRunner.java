@@ -17,14 +17,17 @@ public final class VerbRunner {
 
     private VerbRunner() {}
 
+    private static void attach(CommandLine verb, Terminal terminal) {
+        if (verb.getCommand() instanceof Subcommand own) {
+            own.attach(terminal);
+        }
+        verb.getSubcommands().values().forEach(below -> attach(below, terminal));
+    }
+
     /** The parser of a picocli command whose verbs print to {@code terminal}. */
     public static CommandLine parser(Object command, Terminal terminal) {
         CommandLine parser = new CommandLine(command);
-        for (CommandLine verb : parser.getSubcommands().values()) {
-            if (verb.getCommand() instanceof Subcommand own) {
-                own.attach(terminal);
-            }
-        }
+        attach(parser, terminal);
         return parser.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setCaseInsensitiveEnumValuesAllowed(true)
