@@ -26,11 +26,12 @@ public final class Kafka implements AutoCloseable {
     private Process process;
 
     /** Starts a broker with all its files in {@code directory}. */
-    public Kafka(Path directory, int port, int controllerPort) throws Exception {
+    public Kafka(Path directory, int port, int controllerPort, String... settings) throws Exception {
         this.directory = Files.createDirectories(directory);
         this.port = port;
         Files.writeString(
-                directory.resolve("server.properties"), """
+                directory.resolve("server.properties"),
+                """
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@127.0.0.1:%2$d
@@ -47,7 +48,7 @@ public final class Kafka implements AutoCloseable {
                 group.min.session.timeout.ms=1000
                 log.cleaner.backoff.ms=200
                 log.cleaner.dedupe.buffer.size=4000000
-                """.formatted(port, controllerPort, directory.resolve("data")));
+                """.formatted(port, controllerPort, directory.resolve("data")) + String.join("\n", settings));
         String cluster = "AAAAAAAAAAAAAAAAAAAAAA";
         run("kafka.tools.StorageTool", "format", "-t", cluster, "-c", "server.properties")
                 .waitFor();

@@ -14,16 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +40,8 @@ class KafkaMoveIT {
     @Test
     void theCheckFindsEachLossOfTheDefaultsAndTheManualsRecipeHasNone() throws Exception {
         int port = Launch.freePort();
-        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
+        try (Kafka kafka = new Kafka(
+                        directory.resolve("kafka"), Launch.freePort(), Launch.freePort(), "log.retention.ms=-1");
                 RunningServer node = Launch.on(directory.resolve("data"))
                         .with("queue.port=" + port)
                         .startReady();
@@ -58,14 +56,19 @@ class KafkaMoveIT {
             String defaults = recipe.replaceAll("(?m)^(groups.exclude|sync.topic.configs|windlass.producer).*", "");
             mirrorUntil(
                     defaults,
-                    () -> !check(file).output().contains("billing")
-                            && !check(file).output().contains("partitions"));
+                    () -> Files.readString(directory.resolve("mirror.log")).contains("RecordTooLarge"));
             String losses = check(file).refused(3, "not safe").output();
             assertTrue(losses.contains("orders: retention.ms is -1 in Kafka and 1209600000"), losses);
             assertTrue(losses.contains("partition scans-0: its last message"), losses);
-            assertTrue(losses.contains("group connect-sink: it has no offset for orders-1"), losses);
 
             VerbRun.of("kafka", "prepare", file).done();
+            mirrorUntil(
+                    recipe.replace("groups.exclude", "#"),
+                    () -> VerbRun.of("kafka", "check", file, "--skip-groups", "connect-.*")
+                                    .exit()
+                            == 0);
+            assertTrue(check(file).refused(3, "not safe").output().contains("connect-sink: it has no offset"));
+
             mirrorUntil(recipe, () -> check(file).exit() == 0);
             assertEquals(
                     "safe to switch: 2 topics and 2 groups agree\n",
@@ -90,10 +93,6 @@ class KafkaMoveIT {
     }
 
     private static void fill(Kafka kafka, Admin old) throws Exception {
-        AlterConfigOp forEver = new AlterConfigOp(new ConfigEntry("log.retention.ms", "-1"), AlterConfigOp.OpType.SET);
-        old.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(forEver)))
-                .all()
-                .get();
         NewTopic scans = new NewTopic("scans", 1, (short) 1).configs(Map.of("max.message.bytes", "4000000"));
         old.createTopics(List.of(new NewTopic("orders", 2, (short) 1), scans))
                 .all()
@@ -139,7 +138,7 @@ class KafkaMoveIT {
                 + "plugin.discovery = service_load\nscheduled.rebalance.max.delay.ms = 0\n";
     }
 
-    private void mirrorUntil(String settings, BooleanSupplier isDone) throws IOException {
+    private void mirrorUntil(String settings, Callable<Boolean> isDone) throws IOException {
         Path file = Files.writeString(directory.resolve("running.properties"), settings);
         Path log = directory.resolve("mirror.log");
         String program = Project.root().resolve("server/src/test/kafka/program").toString();
@@ -153,7 +152,7 @@ class KafkaMoveIT {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            Await.until(isDone::getAsBoolean, done -> done);
+            Await.until(isDone);
         } finally {
             mirror.destroyForcibly().onExit().join();
             System.out.println(Files.readString(log) + check(file.toString()));
