@@ -96,7 +96,7 @@ final class Node {
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(config.loops().all()));
         this.service = new NodeService(vertx, config.clock());
-        this.engines = new Engines(config, vertx, service);
+        this.engines = new Engines(config, vertx, service, registry);
         this.peers = config.peers()
                 .network(config.groups().counts())
                 .map(settings -> new PeerNetwork(vertx, settings, registry));

@@ -1,5 +1,6 @@
 package io.windlass.server.systems;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.external.kafka.KafkaSink;
 import io.windlass.edge.external.redis.RedisClient;
@@ -38,22 +39,22 @@ public final class Engines {
     private final Supplier<List<Integer>> partitions;
 
     /** Starts connecting in the background. */
-    public Engines(NodeConfig config, Vertx vertx, NodeService service) {
+    public Engines(NodeConfig config, Vertx vertx, NodeService service, MeterRegistry registry) {
         this.clock = config.clock();
         this.partitions = () -> config.groups().of(GroupKind.LIVE).numbers();
         this.kafka = config.kafka()
                 .map(settings -> KafkaSink.start(vertx, settings))
-                .map(sink -> new HeirFirst(sink, service));
+                .map(sink -> new HeirFirst(sink.metered(registry), service));
         this.ledger = config.ledger()
                 .map(settings -> KafkaSink.start(vertx, settings))
-                .map(sink -> new HeirFirst(sink, service));
+                .map(sink -> new HeirFirst(sink.metered(registry), service));
         this.business = config.businessEvents()
                 .map(settings -> KafkaSink.start(
                         vertx,
                         settings,
                         true,
                         type -> config.exportsAllSystems() || WalletFeature.BUSINESS_EVENTS.contains(type)))
-                .map(sink -> new HeirFirst(sink, service));
+                .map(sink -> new HeirFirst(sink.metered(registry), service));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config, vertx);
         this.mirror = redis.map(client -> new RedisSink(client, partitions));

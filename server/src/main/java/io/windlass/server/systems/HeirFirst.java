@@ -54,6 +54,11 @@ record HeirFirst(EventSink sink, NodeService service) implements EventSink {
     }
 
     @Override
+    public void lags(int partition, long events) {
+        sink.lags(partition, events);
+    }
+
+    @Override
     public void stop() {
         sink.stop();
     }

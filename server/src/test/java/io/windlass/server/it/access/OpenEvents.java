@@ -81,8 +81,11 @@ final class OpenEvents implements AutoCloseable {
                 () -> {
                     List<String> rows = new ArrayList<>();
                     while (rows.size() < count) {
-                        lastId = lines.next().substring("id: ".length());
+                        // An id without data is a position.
                         String data = lines.next();
+                        for (; data.startsWith("id: "); data = lines.next()) {
+                            lastId = data.substring("id: ".length());
+                        }
                         assertTrue(data.startsWith("data: {\"cut\":\"" + lastId + "\","), data);
                         rows.add(data.substring("data: ".length()));
                     }

@@ -94,6 +94,7 @@ class EventStreamIT {
         String last;
         try (Stream<String> lines = events("")) {
             Iterator<String> all = lines.iterator();
+            assertEquals("id: 1:0", all.next());
             String id = all.next();
             assertTrue(id.startsWith("id: "), id);
             assertTrue(all.next().startsWith("data: {\"cut\":\"" + id.substring(4)), id);
@@ -103,7 +104,10 @@ class EventStreamIT {
         try (Stream<String> lines = events(now)) {
             pay("live-1", 1);
             Iterator<String> all = lines.iterator();
-            String found = all.next() + all.next();
+            String found = Stream.generate(all::next)
+                    .filter(line -> line.startsWith("data"))
+                    .findFirst()
+                    .orElseThrow();
             assertTrue(found.contains("live-1"), found);
         }
         assertTrue(!last.equals(now));

@@ -29,7 +29,7 @@ public record PositionsCursor(String key, String query) {
         return new PositionsCursor(text.substring(0, end), query.toString());
     }
 
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder(key);
         for (int i = 0; i < query.length(); i++) {
             text.append(i % CHARS_PER_POSITION == 0 ? MARK : "").append(query.charAt(i) - SHIFT);

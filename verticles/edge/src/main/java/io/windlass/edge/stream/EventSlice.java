@@ -10,49 +10,62 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
+import java.util.function.IntPredicate;
 
-/** The next events of all partitions, merged by time as on a page. Used on the stream thread. */
+/** The next events of all partitions, merged by time as on a page. Used by one thread at a time. */
 final class EventSlice<S> {
     /** Bounds the time for which one slice occupies a partition's loop. */
-    private static final int EVENTS_MAX = 256;
+    static final int EVENTS_MAX = 256;
 
     private static final long WAIT_SECONDS = 5;
 
     private final Feature<S> feature;
-    private final List<Service.Tail> tails;
+    private final List<? extends Service.Frames> tails;
+    private final IntPredicate isWanted;
     private final Function<LoggedEvents.Logged<S>, PushedEvent<S>> preparer;
     private final List<PushedEvent<S>> events = new ArrayList<>();
-    private final int[] tailOfEvent = new int[EVENTS_MAX];
+    private int[] tailOfEvent = new int[EVENTS_MAX];
+
+    /** The events that have no template. */
+    private int weight;
 
     EventSlice(
-            Feature<S> feature, List<Service.Tail> tails, Function<LoggedEvents.Logged<S>, PushedEvent<S>> preparer) {
+            Feature<S> feature,
+            List<? extends Service.Frames> tails,
+            IntPredicate isWanted,
+            Function<LoggedEvents.Logged<S>, PushedEvent<S>> preparer) {
         this.feature = feature;
         this.tails = tails;
+        this.isWanted = isWanted;
         this.preparer = preparer;
     }
 
-    /** Decodes events after {@code sequences}, which it advances. Returns whether the slice is full. */
-    boolean read(long[] sequences) {
+    /**
+     * Decodes events after {@code sequences}, which it advances, until they weigh {@link #EVENTS_MAX} or are {@code
+     * eventsMax}. Returns whether the slice is full.
+     */
+    boolean read(long[] sequences, int eventsMax) {
         events.clear();
+        weight = 0;
+        tailOfEvent = tailOfEvent.length < eventsMax ? new int[eventsMax] : tailOfEvent;
         long[] times = new long[tails.size()];
         Arrays.setAll(times, tail -> tails.get(tail).timeNanos(sequences[tail] + 1));
-        int room = EVENTS_MAX;
-        while (room > 0) {
+        int room = eventsMax;
+        while (room > 0 && weight < EVENTS_MAX) {
             int tail = earliest(times);
             if (times[tail] == Long.MAX_VALUE) {
                 return false;
             }
-            int count = tails.get(tail).read(feature, sequences[tail] + 1, room, logged -> {
-                tailOfEvent[events.size()] = tail;
-                events.add(preparer.apply(logged));
-            });
+            int count = tails.get(tail)
+                    .read(feature, sequences[tail] + 1, Math.min(room, EVENTS_MAX), isWanted, logged -> {
+                        tailOfEvent[events.size()] = tail;
+                        PushedEvent<S> event = preparer.apply(logged);
+                        weight += event.hasTemplate() ? 0 : 1;
+                        events.add(event);
+                    });
             room -= count;
             sequences[tail] += count;
             times[tail] = count == 0 ? Long.MAX_VALUE : tails.get(tail).timeNanos(sequences[tail] + 1);
@@ -72,45 +85,32 @@ final class EventSlice<S> {
     boolean complete(PushedEvent.Audience audience) {
         Map<Integer, List<PushedEvent<S>>> byTail = new HashMap<>();
         for (int i = 0; i < events.size(); i++) {
-            if (!events.get(i).completeFromCache()) {
+            if (!events.get(i).completeFromCache(audience)) {
                 byTail.computeIfAbsent(tailOfEvent[i], any -> new ArrayList<>()).add(events.get(i));
             }
         }
         List<CompletableFuture<Boolean>> results = new ArrayList<>();
-        byTail.forEach((tail, own) -> results.add(complete(tails.get(tail), own, audience)));
-        return results.stream().allMatch(EventSlice::await);
+        byTail.forEach((tail, own) -> results.add(tails.get(tail)
+                .withState(
+                        feature,
+                        rows -> RowNotFetchedException.readEach(own, event -> {
+                            event.complete(rows, audience);
+                            return event;
+                        }))));
+        return results.stream()
+                .allMatch(done -> done.completeOnTimeout(false, WAIT_SECONDS, TimeUnit.SECONDS)
+                        .join());
     }
 
-    private CompletableFuture<Boolean> complete(
-            Service.Tail tail, List<PushedEvent<S>> own, PushedEvent.Audience audience) {
-        CompletableFuture<Optional<S>> state = new CompletableFuture<>();
-        // Chained before the state arrives, so that it runs on the partition's loop.
-        CompletableFuture<Boolean> result = state.thenApply(found -> {
-            found.ifPresent(rows -> own.forEach(event -> event.complete(rows, audience)));
-            return found.isPresent();
-        });
-        tail.withState(feature, state::complete);
-        return result;
+    int size() {
+        return events.size();
     }
 
-    private static boolean await(CompletableFuture<Boolean> result) {
-        try {
-            return result.get(WAIT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException bug) {
-            // Only pages can wait for the archived rows that an event from before a split may need.
-            if (bug.getCause() instanceof RowNotFetchedException) {
-                return false;
-            }
-            throw new IllegalStateException(bug);
-        } catch (TimeoutException | InterruptedException late) {
-            return false;
-        }
+    PushedEvent<S> event(int index) {
+        return events.get(index);
     }
 
-    /** Passes on each event with the index of its tail. */
-    void forEach(ObjIntConsumer<PushedEvent<S>> receiver) {
-        for (int i = 0; i < events.size(); i++) {
-            receiver.accept(events.get(i), tailOfEvent[i]);
-        }
+    int tail(int index) {
+        return tailOfEvent[index];
     }
 }

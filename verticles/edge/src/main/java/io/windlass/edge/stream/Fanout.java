@@ -38,6 +38,7 @@ final class Fanout<S> implements PushedEvent.Audience {
     private final RenderedRows rendered = new RenderedRows();
     private long smallWriteNanos = System.nanoTime();
     private int businessStreams;
+    private int loggedStreams;
 
     Fanout(List<Service.Tail> tails, EventSlice<S> slice) {
         this.tails = tails;
@@ -50,6 +51,7 @@ final class Fanout<S> implements PushedEvent.Audience {
                 .computeIfAbsent(stream.filter().subject(), any -> new ArrayList<>())
                 .add(stream);
         businessStreams += stream.filter().hasBusinessEvents() ? 1 : 0;
+        loggedStreams += stream.filter().hasLoggedEvents() ? 1 : 0;
     }
 
     private boolean removeIfOver(PushedStream<S> stream) {
@@ -62,6 +64,7 @@ final class Fanout<S> implements PushedEvent.Audience {
             bySubject.remove(stream.filter().subject());
         }
         businessStreams -= stream.filter().hasBusinessEvents() ? 1 : 0;
+        loggedStreams -= stream.filter().hasLoggedEvents() ? 1 : 0;
         return true;
     }
 
@@ -81,6 +84,16 @@ final class Fanout<S> implements PushedEvent.Audience {
     @Override
     public boolean wantsBusinessEvents() {
         return businessStreams > 0;
+    }
+
+    @Override
+    public boolean wantsLoggedEvents() {
+        return loggedStreams > 0;
+    }
+
+    @Override
+    public boolean isPast() {
+        return false;
     }
 
     /**
@@ -109,7 +122,7 @@ final class Fanout<S> implements PushedEvent.Audience {
             }
         }
         boolean hasMore = from[0] != Long.MAX_VALUE && distribute(from);
-        write(from, System.nanoTime());
+        write(from, !hasMore, System.nanoTime());
         streams.removeIf(this::removeIfOver);
         return hasMore;
     }
@@ -123,12 +136,14 @@ final class Fanout<S> implements PushedEvent.Audience {
     private boolean distribute(long[] sequences) {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         for (int slices = 0; slices < SLICES_PER_ROUND; slices++) {
-            boolean isFull = slice.read(sequences);
+            boolean isFull = slice.read(sequences, EventSlice.EVENTS_MAX);
             if (!slice.complete(this)) {
                 fallBack();
                 return false;
             }
-            slice.forEach(this::distribute);
+            for (int i = 0; i < slice.size(); i++) {
+                distribute(slice.event(i), slice.tail(i));
+            }
             if (!isFull) {
                 return false;
             }
@@ -157,9 +172,9 @@ final class Fanout<S> implements PushedEvent.Audience {
         }
     }
 
-    private void write(long[] reached, long now) {
+    private void write(long[] reached, boolean isCurrent, long now) {
         for (PushedStream<S> stream : streams) {
-            if (stream.endRound(reached, now)) {
+            if (stream.endRound(reached, isCurrent, now)) {
                 smallWrites.add(stream);
             }
         }

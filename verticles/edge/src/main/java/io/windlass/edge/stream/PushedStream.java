@@ -16,6 +16,9 @@ public final class PushedStream<S> {
     /** A stream gives its buffers up after this time without a write. */
     static final long IDLE_NANOS = 1_000_000_000;
 
+    /** A stream that has caught up repeats its position after this time. */
+    public static final long POSITION_NANOS = 10_000_000_000L;
+
     /** Buffers of this size are covered by the connection's share of memory. */
     private static final int SMALL_BYTES = 14 << 10;
 
@@ -28,12 +31,13 @@ public final class PushedStream<S> {
     private final EventFilter<S> filter;
     private final StreamCut cut;
     private final Receiver receiver;
-    private final boolean isServerSent;
+    private final Framing framing;
     private final MemoryPool memory;
-    private final StreamThread<S> thread;
+    private final Driver thread;
     private Sink filling = new Sink(0);
     private Sink sent = new Sink(0);
     private long sentNanos;
+    private long positionNanos = System.nanoTime();
     private boolean isLarge;
     private boolean isInRound;
     private boolean awaitsTurn;
@@ -43,12 +47,31 @@ public final class PushedStream<S> {
     private volatile boolean isWriting;
     private volatile boolean hasEnded;
 
-    /** The connection of a stream. Called on the stream thread. */
-    public interface Receiver {
+    /** The forms of a row. */
+    public enum Framing {
+        /** A server-sent event; a position is an {@code id} without {@code data}. */
+        EVENTS,
         /**
-         * Whether rows come as server-sent events. Otherwise each is a u32 length and its JSON after the first brace.
+         * A u32 length, and the JSON after the first brace. A position has the cut as its only member, and the inverted
+         * length.
          */
-        boolean isServerSent();
+        MESSAGES,
+        /** A line of JSON. */
+        LINES
+    }
+
+    /** The thread that fills a stream. */
+    interface Driver {
+        /** Asks for another round. */
+        void wake();
+
+        /** Asks for a round without lingering. */
+        void hurry();
+    }
+
+    /** The connection of a stream. Called on the thread that fills it. */
+    public interface Receiver {
+        Framing framing();
 
         /** Takes rows, which stay valid until it calls {@link PushedStream#written}. */
         void rows(Sink rows);
@@ -57,11 +80,11 @@ public final class PushedStream<S> {
         void behind(String cut);
     }
 
-    PushedStream(EventFilter<S> filter, StreamCut cut, Receiver receiver, MemoryPool memory, StreamThread<S> thread) {
+    PushedStream(EventFilter<S> filter, StreamCut cut, Receiver receiver, MemoryPool memory, Driver thread) {
         this.filter = filter;
         this.cut = cut;
         this.receiver = receiver;
-        this.isServerSent = receiver.isServerSent();
+        this.framing = receiver.framing();
         this.memory = memory;
         this.thread = thread;
     }
@@ -80,6 +103,15 @@ public final class PushedStream<S> {
     public void end() {
         hasEnded = true;
         thread.wake();
+    }
+
+    /** Its cut, give or take the rows that are being added. */
+    public String reached() {
+        return cut.text();
+    }
+
+    boolean hasRoom() {
+        return isInRound;
     }
 
     EventFilter<S> filter() {
@@ -124,16 +156,31 @@ public final class PushedStream<S> {
 
     private void append(PushedEvent.Row row, int tail, int count, RenderedRows rendered) {
         int start = filling.length();
-        if (isServerSent) {
+        if (framing == Framing.EVENTS) {
             cut.write(filling.raw(ID), tail, count);
             int end = filling.length();
             filling.raw(DATA).raw(CUT).raw(filling.array(), start + ID.length, end);
             rendered.copy(row, filling.u8('"').u8(','));
             filling.u8('\n').u8('\n');
+        } else if (framing == Framing.LINES) {
+            cut.write(filling.u8('{').raw(CUT), tail, count);
+            rendered.copy(row, filling.u8('"').u8(','));
+            filling.u8('\n');
         } else {
             cut.write(filling.u32(0).raw(CUT), tail, count);
             rendered.copy(row, filling.u8('"').u8(','));
             filling.u32At(start, filling.length() - start - Integer.BYTES);
+        }
+    }
+
+    private void appendPosition() {
+        int start = filling.length();
+        if (framing == Framing.EVENTS) {
+            cut.write(filling.raw(ID), 0, 0);
+            filling.u8('\n').u8('\n');
+        } else {
+            cut.write(filling.u32(0).raw(CUT), 0, 0);
+            filling.u8('"').u8('}').u32At(start, ~(filling.length() - start - Integer.BYTES));
         }
     }
 
@@ -163,10 +210,18 @@ public final class PushedStream<S> {
         return true;
     }
 
-    /** Passes the events up to {@code reached} and writes; returns true if it has few rows and needs a turn. */
-    boolean endRound(long[] reached, long now) {
+    /**
+     * Passes the events up to {@code reached} and writes; returns true if it has few rows and needs a turn.
+     *
+     * @param isCurrent whether no further event is committed
+     */
+    boolean endRound(long[] reached, boolean isCurrent, long now) {
         for (int tail = 0; isInRound && tail < reached.length; tail++) {
             cut.advance(tail, reached[tail]);
+        }
+        if (isCurrent && isInRound && now - positionNanos >= 0) {
+            positionNanos = now + POSITION_NANOS;
+            appendPosition();
         }
         if (isWriting) {
             return false;

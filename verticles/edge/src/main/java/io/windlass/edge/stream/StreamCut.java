@@ -2,11 +2,14 @@ package io.windlass.edge.stream;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.JsonTemplate;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Service;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The last event of each partition that a stream has passed. Partitions are named by the index of their tail. */
 final class StreamCut {
@@ -16,25 +19,35 @@ final class StreamCut {
     private final long[] sequences;
     private final int[] places;
 
-    private StreamCut(String[] positions, List<Service.Tail> tails) {
-        partitions = new int[positions.length];
-        sequences = new long[positions.length];
-        for (int i = 0; i < positions.length; i++) {
-            String[] numbers = positions[i].split(":", -1);
-            partitions[i] = Integer.parseInt(numbers[0]);
-            sequences[i] = Long.parseLong(numbers[1]);
-        }
+    private StreamCut(SortedMap<Integer, Long> positions, List<? extends Service.Frames> tails) {
+        partitions = positions.keySet().stream().mapToInt(Integer::intValue).toArray();
+        sequences = positions.values().stream().mapToLong(Long::longValue).toArray();
         places = tails.stream()
                 .mapToInt(tail -> Arrays.binarySearch(partitions, tail.partition()))
                 .toArray();
     }
 
     /** Parses the cut of a page; empty if it lies inside an event or lacks a partition. */
-    static Optional<StreamCut> of(String text, List<Service.Tail> tails) {
-        return text.contains(".")
-                ? Optional.empty()
-                : Optional.of(new StreamCut(text.split(",", -1), tails))
-                        .filter(cut -> Arrays.stream(cut.places).allMatch(place -> place >= 0));
+    static Optional<StreamCut> of(String text, List<? extends Service.Frames> tails) {
+        SortedMap<Integer, Long> positions = parse(text);
+        // A partition that the first pages have not come to is at its beginning.
+        if (Lineage.generation(positions.firstKey()) == 0) {
+            tails.stream()
+                    .filter(tail -> Lineage.generation(tail.partition()) == 0)
+                    .forEach(tail -> positions.putIfAbsent(tail.partition(), 0L));
+        }
+        return Optional.of(new StreamCut(positions, tails))
+                .filter(cut -> !text.contains(".") && Arrays.stream(cut.places).allMatch(place -> place >= 0));
+    }
+
+    /** The whole sequences of a cut, by partition. */
+    static SortedMap<Integer, Long> parse(String text) {
+        SortedMap<Integer, Long> sequences = new TreeMap<>();
+        for (String position : text.split(",", -1)) {
+            String[] numbers = position.split("[:.]", -1);
+            sequences.put(Integer.valueOf(numbers[0]), Long.valueOf(numbers[1]));
+        }
+        return sequences;
     }
 
     long sequence(int tail) {

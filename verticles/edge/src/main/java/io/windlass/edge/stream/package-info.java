@@ -1,13 +1,13 @@
 /**
- * Pushes committed events to streams.
+ * Pushes committed events to streams and exports. A reader is a cut: a position in the log of each partition.
  *
  * <pre>
- *   partition's loop       stream thread                              connection's loop
- *   frame --> its tail --> EventSlice --> Fanout --> PushedStream --> one write
- *                          decodes        renders    adds its cut
+ *   partition             off its loop                                   connection's loop
+ *   ring  --frames--> EventSlice --> Fanout, for all that are live  --> PushedStream --> one write
+ *   files --frames--> EventSlice --> CatchUp, for one that lags     --> PushedStream --> one write
  * </pre>
  *
- * <p>A stream is a cut. It is pushed while the tails have all events after that cut, and otherwise gets the cut back
- * to read pages of the log. So neither change misses or repeats an event.
+ * <p>Each of them ends by giving the cut back, so no change misses or repeats an event. Pages begin a reader, cross
+ * splits and gaps, report failures, and follow the links of one account.
  */
 package io.windlass.edge.stream;

@@ -60,6 +60,9 @@ public interface EventSink {
     /** The sink has received everything that a partition has committed so far. Any thread. */
     default void caughtUp(int partition) {}
 
+    /** Reports the events that wait for the sink in a partition; 0 also if another node leads it. Any thread. */
+    default void lags(int partition, long events) {}
+
     /** Stops the sink. */
     void stop();
 }

@@ -14,9 +14,11 @@ import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.LoggedEvents;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -121,9 +123,37 @@ public interface Service extends Published {
         return List.of();
     }
 
-    /** The newest committed frames of this node's replica, without gaps, for one reader. Any thread. */
-    interface Tail {
+    /** Committed events of one partition, for one reader off its loop. */
+    interface Frames {
         int partition();
+
+        /** The time of an event; {@link Long#MAX_VALUE} if it is not here. */
+        long timeNanos(long sequence);
+
+        /**
+         * Passes over up to {@code max} events of one frame from {@code sequence} on, and decodes those of the feature
+         * whose type is wanted.
+         *
+         * @return the number of all of them; 0 if the first is not here
+         */
+        <S> int read(
+                Feature<S> feature,
+                long sequence,
+                int max,
+                IntPredicate isWanted,
+                Consumer<LoggedEvents.Logged<S>> reader);
+
+        /** Gives {@code reader} the committed rows on the partition's loop, again if it lacks archived ones. */
+        <S> CompletableFuture<Boolean> withState(Feature<S> feature, Consumer<S> reader);
+    }
+
+    /** The newest committed frames of this node's replica, without gaps. Any thread. */
+    interface Tail extends Frames {
+        /** The sequence of the newest committed event. */
+        long newest();
+
+        /** The events of {@code writer}, this partition or an ancestor, up to {@code last}. Its reads block. */
+        Frames fromFiles(int writer, long last);
 
         /** Keeps new frames as far as {@code memory} allows, and runs {@code onChange} on the partition's loop. */
         void open(MemoryPool memory, Runnable onChange);
@@ -134,20 +164,7 @@ public interface Service extends Published {
         /** The sequence after which it has all events; {@link Long#MAX_VALUE} without a readable replica. */
         long start();
 
-        /** The time of an event; {@link Long#MAX_VALUE} if it is not here. */
-        long timeNanos(long sequence);
-
-        /**
-         * Decodes up to {@code max} events of one frame from {@code sequence} on, and passes on those of the feature.
-         *
-         * @return the number of decoded events; 0 if the first is not here
-         */
-        <S> int read(Feature<S> feature, long sequence, int max, Consumer<LoggedEvents.Logged<S>> reader);
-
         /** Drops the frames that end at or before {@code sequence}. */
         void trim(long sequence);
-
-        /** Calls {@code reader} with the committed rows on the partition's loop, or with empty on any thread. */
-        <S> void withState(Feature<S> feature, Consumer<Optional<S>> reader);
     }
 }

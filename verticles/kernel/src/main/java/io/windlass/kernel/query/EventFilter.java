@@ -16,8 +16,13 @@ public interface EventFilter<S> {
 
     boolean hasBusinessEvents();
 
+    boolean hasLoggedEvents();
+
+    /** Whether a logged event of this type can give it a row. */
+    boolean reads(int type);
+
     /**
-     * Makes the function that prepares events for all streams of the feature, on one thread.
+     * Makes the function that prepares events for all streams of the feature, on any thread.
      *
      * @param cacheBytes the memory for its copies of rows that never change
      */

@@ -14,11 +14,16 @@ import java.util.function.Function;
 public interface PushedEvent<S> {
     Moment moment();
 
+    /** Whether its rows are made off the loop, which at most gives it names. */
+    default boolean hasTemplate() {
+        return false;
+    }
+
     /**
      * Takes the values that are cached; false if it also needs {@link #complete}. Called first, for many events in a
      * row, so that the processor's cache misses overlap.
      */
-    boolean completeFromCache();
+    boolean completeFromCache(Audience audience);
 
     /** Copies the values that {@code audience} needs from the committed rows, on the partition's loop. */
     void complete(S committed, Audience audience);
@@ -35,6 +40,11 @@ public interface PushedEvent<S> {
         boolean follows(String subject);
 
         boolean wantsBusinessEvents();
+
+        boolean wantsLoggedEvents();
+
+        /** Whether rows show what has happened since their event, as those of a page do. */
+        boolean isPast();
     }
 
     /** A row without its cut, which differs between streams. */

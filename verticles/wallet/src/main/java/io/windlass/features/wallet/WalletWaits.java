@@ -1,11 +1,11 @@
 package io.windlass.features.wallet;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.wallet.history.PaymentIndex;
 import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.TryPart;
+import io.windlass.features.wallet.index.PaymentIndex;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;

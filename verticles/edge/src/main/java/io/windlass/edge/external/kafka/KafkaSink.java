@@ -1,5 +1,7 @@
 package io.windlass.edge.external.kafka;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,6 +14,8 @@ import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.partition.EventSink;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -45,6 +49,7 @@ public final class KafkaSink implements EventSink {
 
     private final EngineStatus status =
             new EngineStatus("Kafka is unreachable; events are sent when it recovers", "Kafka is reachable again");
+    private final Map<Integer, Long> lags = new ConcurrentHashMap<>();
     private volatile boolean isStopped;
 
     private KafkaSink(Vertx vertx, KafkaSettings settings, boolean isBusiness, Predicate<String> types) {
@@ -89,6 +94,22 @@ public final class KafkaSink implements EventSink {
             log(result);
             onDone.accept(result.succeeded());
         });
+    }
+
+    @Override
+    public void lags(int partition, long events) {
+        lags.put(partition, events);
+    }
+
+    /** Registers the meter of its lag, and returns itself. */
+    public KafkaSink metered(MeterRegistry registry) {
+        Gauge.builder(
+                        "windlass.kafka.sink.lag.events",
+                        () -> lags.values().stream().mapToLong(Long::longValue).sum())
+                .description("Logged events that wait to be sent to Kafka, in the partitions that this node leads")
+                .tag("topic", settings.topic())
+                .register(registry);
+        return this;
     }
 
     @Override

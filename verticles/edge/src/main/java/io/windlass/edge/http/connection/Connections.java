@@ -1,7 +1,10 @@
 package io.windlass.edge.http.connection;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
@@ -48,6 +51,7 @@ public final class Connections {
     private static final int CHECKS_PER_TIMEOUT = 4;
     private static final long CHECK_MILLIS_MAX = 500;
     private static final int PINGS_PER_TIMEOUT = 3;
+    private static final long UNSENT_BYTES_MAX = 64 << 10;
 
     private static final Problem NO_ROOM = Problem.of(new Unavailable(
             Unavailable.Reason.OVERLOADED, "too many open connections for another stream: try again, or another node"));
@@ -84,8 +88,7 @@ public final class Connections {
         private Runnable endStream = () -> {};
         private boolean isIdle;
         private long sinceNanos;
-        private long unreadPlace;
-        private long readNanos;
+        private final OutputProgress progress = new OutputProgress();
 
         State(String address, long openedNanos) {
             this.address = address;
@@ -96,18 +99,11 @@ public final class Connections {
             endStream.run();
             endStream = () -> {};
         }
+    }
 
-        /** The time for which the client of a stream has not taken a byte that waits for it. */
-        long stalledNanos(Channel channel, long nowNanos) {
-            ChannelOutboundBuffer unread = channel.unsafe().outboundBuffer();
-            Object first = unread == null ? null : unread.current();
-            long place = first == null ? 0 : System.identityHashCode(first) + unread.currentProgress();
-            if (place == 0 || place != unreadPlace) {
-                unreadPlace = place;
-                readNanos = nowNanos;
-            }
-            return nowNanos - readNanos;
-        }
+    /** Keeps the kernel from taking megabytes that a client has yet to read. Other transports than epoll ignore it. */
+    public static void limitUnsent(Channel channel) {
+        channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
     }
 
     public void opened(HttpConnection connection) {
@@ -195,7 +191,7 @@ public final class Connections {
             state.isIdle = true;
             state.sinceNanos = nowNanos;
         } else {
-            closeAfter(times.idle(), state.stalledNanos(HttpGate.channel(connection), nowNanos), connection);
+            closeAfter(times.idle(), state.progress.stalledNanos(HttpGate.channel(connection), nowNanos), connection);
         }
     }
 
@@ -250,12 +246,30 @@ public final class Connections {
                 open.closed(address);
             });
         }
-        channel.pipeline().addFirst(new IdleStateHandler(times.idle().toNanos(), 0, 0, TimeUnit.NANOSECONDS));
+        limitUnsent(channel);
+        channel.pipeline().addFirst(new Silence(times.idle()));
         Optional<Caller> caller = HttpGate.callerOf(request.connection());
         request.toWebSocket()
                 .map(socket -> keep(new TextSocket(socket, channel, queueBytes), channel, caller))
                 .onSuccess(onOpen::accept)
                 .onFailure(trouble -> request.connection().close());
+    }
+
+    /** A client that is still reading what lies before a ping cannot have answered it. */
+    private static final class Silence extends IdleStateHandler {
+        private final OutputProgress progress = new OutputProgress();
+
+        Silence(Duration limit) {
+            super(limit.toNanos(), 0, 0, TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) throws Exception {
+            ChannelOutboundBuffer unread = context.channel().unsafe().outboundBuffer();
+            if (unread == null || unread.isEmpty() || progress.stalledNanos(context.channel(), System.nanoTime()) > 0) {
+                super.channelIdle(context, event);
+            }
+        }
     }
 
     /** Pings a socket for as long as it is open. */

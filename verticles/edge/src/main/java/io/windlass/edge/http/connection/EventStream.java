@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.internal.buffer.BufferInternal;
@@ -25,6 +26,11 @@ import java.util.function.Function;
 public final class EventStream implements PushConnection {
     public static final String MEDIA_TYPE = "text/event-stream";
 
+    public static final CharSequence LAST_ID = HttpHeaders.createOptimized("Last-Event-ID");
+
+    /** Tells nginx to pass each event on at once. It also marks a response that an {@code EventSource} waits for. */
+    private static final CharSequence BUFFERING = HttpHeaders.createOptimized("X-Accel-Buffering");
+
     private static final AttributeKey<EventStream> OPEN = AttributeKey.valueOf("windlass-events");
     private static final String DATA = "data: ";
     private static final String END = "\n\n";
@@ -34,6 +40,7 @@ public final class EventStream implements PushConnection {
     private Buffer waiting = Buffer.buffer(0);
     private Runnable onClose = () -> {};
     private Runnable onDrain = () -> {};
+    private String lastId = "";
     private long unwrittenBytes;
     private boolean wasFull;
     private boolean isClosed;
@@ -44,7 +51,25 @@ public final class EventStream implements PushConnection {
         this.response = request.response()
                 .setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, MEDIA_TYPE)
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .putHeader(BUFFERING, "no");
+    }
+
+    /** Marks the response of a request that asks for server-sent events. */
+    public static void mark(HttpServerRequest request) {
+        if (request.method().equals(HttpMethod.GET)
+                && request.headers().contains(HttpHeaders.ACCEPT, MEDIA_TYPE, true)) {
+            request.response().putHeader(BUFFERING, "no");
+        }
+    }
+
+    public static boolean isMarked(HttpServerResponse response) {
+        return response.headers().contains(BUFFERING);
+    }
+
+    /** A whole stream that tells a browser to come again. At any status but 200 it would give up. */
+    public static Buffer retry(long seconds, String reason) {
+        return Buffer.buffer(": " + reason + "\nretry: " + TimeUnit.SECONDS.toMillis(Math.max(1, seconds)) + END);
     }
 
     /**
@@ -78,11 +103,22 @@ public final class EventStream implements PushConnection {
         Optional.ofNullable(HttpGate.channel(connection).attr(OPEN).get()).ifPresent(EventStream::fail);
     }
 
-    /** Writes an empty comment, which also gives the client a response before the first event. */
+    /** Writes an empty comment, or the id of the last {@link #send(byte[], String)}. */
     public void heartbeat() {
         if (!isFull()) {
-            response.write(":" + END);
+            response.write((lastId.isEmpty() ? ":" : "id: " + lastId) + END);
         }
+    }
+
+    /** Writes an id without data, which a browser keeps and does not dispatch. */
+    public void position(String id) {
+        write(Buffer.buffer("id: " + id + END), () -> {});
+    }
+
+    @Override
+    public void send(byte[] message, String position) {
+        lastId = position;
+        waiting.appendString(DATA).appendBytes(message).appendString("\nid: " + position + END);
     }
 
     @Override

@@ -24,6 +24,11 @@ public interface PushConnection {
         send(message, new byte[0]);
     }
 
+    /** Buffers a message after which the client can go on at {@code position}. */
+    default void send(byte[] message, String position) {
+        send(message);
+    }
+
     /** Writes the buffered messages; drops them if the connection is closed. */
     void flush();
 

@@ -8,6 +8,7 @@ import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
 import java.nio.charset.StandardCharsets;
@@ -16,17 +17,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends a WebSocket with its credentials, and takes new ones in place. Used on its event loop.
+ * Ends a WebSocket with its credentials, takes new ones in place, and answers a ping. Used on its event loop.
  *
  * <pre>
  *   {"op":"renew","access_token":"..."}
  *   {"op":"renewed","expires_at":"..."}
+ *   {"op":"ping"}
+ *   {"op":"pong"}
  * </pre>
  *
  * @param caller empty if the socket needs no key
  */
 record SocketLease(TextSocket socket, Optional<Caller> caller, Callers callers) {
     private static final String RENEW = "renew";
+    private static final String PING = "ping";
 
     /** Whether the socket is open although its credentials have ended. */
     boolean hasEnded() {
@@ -45,20 +49,40 @@ record SocketLease(TextSocket socket, Optional<Caller> caller, Callers callers) 
         }
     }
 
-    /** Whether {@code message} is dealt with here: it is a renewal, or it comes too late. */
+    /** Whether {@code message} is dealt with here: it is a renewal or a ping, or it comes too late. */
     boolean takes(byte[] message) {
         if (hasEnded()) {
             end();
             return true;
         }
-        if (caller.isPresent()
-                && new String(message, StandardCharsets.ISO_8859_1).contains(RENEW)
-                && JsonReader.read(message) instanceof Read.Good<Map<String, Object>> good
-                && RENEW.equals(good.value().get("op"))) {
-            renew(caller.get(), good.value());
-            return true;
+        String text = new String(message, StandardCharsets.ISO_8859_1);
+        if (!(text.contains(RENEW) || text.contains(PING))
+                || !(JsonReader.read(message) instanceof Read.Good<Map<String, Object>> good)) {
+            return false;
         }
-        return false;
+        Object op = good.value().get("op");
+        if (PING.equals(op)) {
+            answer("pong", good.value(), out -> {});
+        } else if (RENEW.equals(op) && caller.isPresent()) {
+            renew(caller.get(), good.value());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void answer(String op, Map<String, Object> request, Document rest) {
+        if (!socket.isFlooded()) {
+            socket.send(JsonWriter.write(out -> {
+                        out.text("op", op);
+                        if (request.get("id") instanceof String id) {
+                            out.text("id", id);
+                        }
+                        rest.write(out);
+                    })
+                    .getBytes());
+            socket.flush();
+        }
     }
 
     private void renew(Caller current, Map<String, Object> members) {
@@ -68,25 +92,15 @@ record SocketLease(TextSocket socket, Optional<Caller> caller, Callers callers) 
         if (next.isEmpty()) {
             callers.refused().add(RefusedCredentials.Port.HTTP, socket.address());
         }
-        if (socket.isFull()) {
-            return;
-        }
-        socket.send(JsonWriter.write(out -> {
-                    out.text("op", isRenewed ? "renewed" : "error");
-                    if (members.get("id") instanceof String id) {
-                        out.text("id", id);
-                    }
-                    if (!isRenewed) {
-                        out.text("code", (next.isEmpty() ? ProblemKind.UNAUTHENTICATED : ProblemKind.FORBIDDEN).code());
-                        out.text(
-                                "detail", "access_token must be valid and have the rights" + " that opened the socket");
-                    } else if (current.expiresAtMillis() != Principal.NEVER) {
-                        out.text(
-                                "expires_at",
-                                Instant.ofEpochMilli(current.expiresAtMillis()).toString());
-                    }
-                })
-                .getBytes());
-        socket.flush();
+        answer(isRenewed ? "renewed" : "error", members, out -> {
+            if (!isRenewed) {
+                out.text("code", (next.isEmpty() ? ProblemKind.UNAUTHENTICATED : ProblemKind.FORBIDDEN).code());
+                out.text("detail", "access_token must be valid and have the rights" + " that opened the socket");
+            } else if (current.expiresAtMillis() != Principal.NEVER) {
+                out.text(
+                        "expires_at",
+                        Instant.ofEpochMilli(current.expiresAtMillis()).toString());
+            }
+        });
     }
 }

@@ -32,6 +32,9 @@ public final class TextSocket implements PushConnection {
 
     private static final int USUAL_BYTES = 1_024;
 
+    /** The frames that a client may send while it is behind, so that its pings are still answered. */
+    private static final int FRAMES_BEHIND_MAX = 16;
+
     private final ServerWebSocket socket;
     private final ChannelHandlerContext bytes;
     private final int queueBytes;
@@ -39,6 +42,9 @@ public final class TextSocket implements PushConnection {
     private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
     private Runnable onDrain = () -> {};
     private long unwritten;
+    private int framesBehind;
+    private Runnable onFlood = () -> {};
+    private final OutputProgress progress = new OutputProgress();
     private boolean isBehind;
     private boolean isClosed;
     private Predicate<byte[]> interceptor = message -> false;
@@ -98,6 +104,9 @@ public final class TextSocket implements PushConnection {
     }
 
     private void read(WebSocketFrame frame, int bytesMax, Consumer<byte[]> onMessage) {
+        if (isBehind && ++framesBehind == FRAMES_BEHIND_MAX) {
+            onFlood.run();
+        }
         if (isClosed || !(frame.isText() || frame.isBinary() || frame.isContinuation())) {
             return;
         }
@@ -181,6 +190,7 @@ public final class TextSocket implements PushConnection {
         unwritten -= length;
         if (isBehind && unwritten <= queueBytes / 2) {
             isBehind = false;
+            framesBehind = 0;
             onDrain.run();
         }
     }
@@ -188,6 +198,20 @@ public final class TextSocket implements PushConnection {
     @Override
     public boolean isFull() {
         return isBehind || isClosed;
+    }
+
+    /** Whether the client goes on sending although it does not read. */
+    public boolean isFlooded() {
+        return framesBehind >= FRAMES_BEHIND_MAX;
+    }
+
+    public void whenFlooded(Runnable action) {
+        onFlood = action;
+    }
+
+    /** See {@link OutputProgress}. */
+    public long stalledNanos(long nowNanos) {
+        return progress.stalledNanos(bytes.channel(), nowNanos);
     }
 
     public boolean isClosed() {

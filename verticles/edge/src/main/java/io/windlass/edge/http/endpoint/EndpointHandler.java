@@ -14,6 +14,7 @@ import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.KeyUse;
 import io.windlass.edge.request.SingleRequests;
+import io.windlass.edge.stream.StreamThread;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
@@ -105,6 +106,11 @@ public record EndpointHandler<S>(
 
     boolean hasBody() {
         return call.endpoint().method().hasBody();
+    }
+
+    /** The thread that pushes its events; empty if this node lacks a partition. */
+    Optional<StreamThread<S>> streamThread() {
+        return shared.streams().of(call.feature(), call.service(), replies());
     }
 
     /** The memory for large answers. */

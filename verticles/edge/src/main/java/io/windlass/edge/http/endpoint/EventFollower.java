@@ -5,23 +5,19 @@ import io.vertx.core.Vertx;
 import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.listener.InternalErrors;
-import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.stream.PushedStream;
 import io.windlass.edge.stream.StreamThread;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.query.EventFilter;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
- * One client that follows events. It reads pages until the stream thread has all events after its cut, and again
- * whenever it falls behind. It stays with pages on a node that lacks a partition. Used on the connection's loop.
+ * One client that follows events. It begins with a page, and is then pushed from the files or the ring. It stays with
+ * pages on a node that lacks a partition. Used on the connection's loop.
  */
 public final class EventFollower<S> {
     private static final Backoff BACKOFF = new Backoff(10, 320);
@@ -33,24 +29,29 @@ public final class EventFollower<S> {
     private final Output output;
     private final Context loop = Vertx.currentContext();
     private final PageTurns turns = PageTurns.here();
-    private Optional<StreamThread<S>> thread = Optional.empty();
-    private Optional<PushedStream<S>> pushed = Optional.empty();
+    private Runnable unmeasure = () -> {};
+    private volatile String reached = "";
+    private OptionalLong positionNanos = OptionalLong.empty();
+    private volatile Optional<StreamThread<S>> thread = Optional.empty();
+    private volatile Optional<PushedStream<S>> pushed = Optional.empty();
     private String query;
     private int emptyReads;
     private boolean hasEnded;
 
     /** The connection. It runs {@code then} when it is ready for more. */
     public interface Output {
-        /** See {@link PushedStream.Receiver#isServerSent}. */
-        boolean isServerSent();
+        PushedStream.Framing framing();
 
-        void page(ListedRows page, Reply reply, Runnable then);
+        /** Begins the stream, whose first rows follow {@code cut}. */
+        void open(String cut, Reply reply);
+
+        void page(ListedRows page, Runnable then);
+
+        /** Tells that the client has all events up to now. */
+        void position(String cut);
 
         /** Sends pushed rows, which are overwritten after {@code then}. */
         void rows(Sink rows, Runnable then);
-
-        /** Whether the client has been told that its stream is open. */
-        boolean isOpen();
 
         /** Ends the stream. */
         void fail(Problem problem);
@@ -62,21 +63,7 @@ public final class EventFollower<S> {
         this.pages = pages;
         this.query = query;
         this.output = output;
-        this.filter = pages.read(query) instanceof Read.Good<Request> good
-                ? filter(handler.call(), good.value())
-                : Optional.empty();
-    }
-
-    /** Only pages confirm the leader, and hide members from a caller. */
-    private static <S> Optional<EventFilter<S>> filter(EndpointCall<S> call, Request request) {
-        if (Freshness.of(request).isStrong() || !call.permission().mayRead(request)) {
-            return Optional.empty();
-        }
-        Read<? extends Verb.Asking<S>> read =
-                ((Verb.Ask<S>) call.endpoint().verb()).reader().read(request);
-        return read instanceof Read.Good<? extends Verb.Asking<S>> good
-                ? good.value().filter()
-                : Optional.empty();
+        this.filter = pages.filter(handler.call(), query);
     }
 
     public void begin() {
@@ -87,6 +74,7 @@ public final class EventFollower<S> {
     public void end() {
         if (!hasEnded) {
             hasEnded = true;
+            unmeasure.run();
             pushed.ifPresent(PushedStream::end);
             thread.ifPresent(StreamThread::close);
         }
@@ -102,16 +90,31 @@ public final class EventFollower<S> {
                 query,
                 (page, reply) -> {
                     onEnd.run();
-                    send(() -> output.page(page, reply, () -> after(page)));
+                    send(() -> show(page, reply));
                 },
                 problem -> {
                     onEnd.run();
-                    if (output.isOpen() && isTransient(problem)) {
+                    if (!reached.isEmpty() && isTransient(problem)) {
                         poll(false);
                     } else {
                         fail(problem);
                     }
                 });
+    }
+
+    private void show(ListedRows page, Reply reply) {
+        if (reached.isEmpty()) {
+            reached = page.rows().isEmpty() ? page.cut() : ListPages.start(query);
+            unmeasure = handler.shared()
+                    .streams()
+                    .measure(() -> thread.map(own ->
+                                    own.lag(pushed.map(PushedStream::reached).orElse(reached)))
+                            .orElse(0L));
+            output.open(reached, reply);
+        }
+        if (!hasEnded) {
+            output.page(page, () -> after(page));
+        }
     }
 
     /** A split or an election passes. The client of a node that is out of sync should ask another node. */
@@ -120,9 +123,7 @@ public final class EventFollower<S> {
     }
 
     private void followPartitions(EventFilter<S> own) {
-        Optional<StreamThread<S>> present = handler.shared()
-                .streams()
-                .of(handler.call().feature(), handler.call().service(), handler.replies());
+        Optional<StreamThread<S>> present = handler.streamThread();
         if (!present.equals(thread)) {
             thread.ifPresent(StreamThread::close);
             thread = present;
@@ -134,17 +135,34 @@ public final class EventFollower<S> {
         if (hasEnded) {
             return;
         }
-        query = ListPages.following(query, page.cut());
-        pushed = thread.filter(any -> !page.isWaiting())
-                .flatMap(own -> own.join(filter.orElseThrow(), page.cut(), new Pushes()));
-        if (pushed.isPresent()) {
+        advance(page.cut());
+        if (!page.isWaiting() && (tryJoin() || (page.cursor().isPresent() && tryCatchUp()))) {
             return;
         }
         if (page.cursor().isPresent()) {
             turns.read(this::read);
-        } else {
-            poll(!page.rows().isEmpty());
+            return;
         }
+        if (positionNanos.isEmpty() || System.nanoTime() - positionNanos.getAsLong() > PushedStream.POSITION_NANOS) {
+            positionNanos = OptionalLong.of(System.nanoTime());
+            output.position(reached);
+        }
+        poll(!page.rows().isEmpty());
+    }
+
+    private void advance(String cut) {
+        reached = cut;
+        query = ListPages.following(query, cut);
+    }
+
+    private boolean tryJoin() {
+        pushed = thread.flatMap(own -> own.join(filter.orElseThrow(), reached, new Pushes(false)));
+        return pushed.isPresent();
+    }
+
+    private boolean tryCatchUp() {
+        pushed = thread.flatMap(own -> own.catchUp(filter.orElseThrow(), reached, Optional.empty(), new Pushes(true)));
+        return pushed.isPresent();
     }
 
     private void poll(boolean hadRows) {
@@ -174,9 +192,15 @@ public final class EventFollower<S> {
 
     /** Carries the calls of the stream thread to the loop. */
     private final class Pushes implements PushedStream.Receiver {
+        private final boolean isFromFiles;
+
+        Pushes(boolean isFromFiles) {
+            this.isFromFiles = isFromFiles;
+        }
+
         @Override
-        public boolean isServerSent() {
-            return output.isServerSent();
+        public PushedStream.Framing framing() {
+            return output.framing();
         }
 
         @Override
@@ -189,8 +213,10 @@ public final class EventFollower<S> {
         public void behind(String cut) {
             loop.runOnContext(nothing -> {
                 pushed = Optional.empty();
-                query = ListPages.following(query, cut);
-                poll(true);
+                advance(cut);
+                if (!hasEnded && !(isFromFiles && tryJoin())) {
+                    poll(true);
+                }
             });
         }
     }

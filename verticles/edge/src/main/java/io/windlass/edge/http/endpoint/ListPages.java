@@ -7,8 +7,11 @@ import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.EventFilter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -103,6 +106,31 @@ public record ListPages(
     /** Like {@link #behind}, for a page of the default length, so that the loop serves other requests in between. */
     static String following(String query, String cut) {
         return behind(inShortPages(query), cut);
+    }
+
+    /** The cut before the first event of {@code query}, which must not begin now. */
+    static String start(String query) {
+        Map<String, Object> sent =
+                QueryString.read(query) instanceof Read.Good<Map<String, Object>> good ? good.value() : Map.of();
+        return sent.get("cursor") instanceof String cursor
+                ? cursor.split("-", 2)[0]
+                : String.valueOf(sent.getOrDefault("from", "1:0"));
+    }
+
+    /**
+     * The filter for pushing the rows of {@code query}. Only pages confirm the leader, and hide members.
+     */
+    <S> Optional<EventFilter<S>> filter(EndpointCall<S> own, String query) {
+        if (read(query) instanceof Read.Good<Request> request
+                && !Freshness.of(request.value()).isStrong()
+                && own.permission().mayRead(request.value())
+                && own.endpoint().verb() instanceof Verb.Ask<S> ask) {
+            Read<? extends Verb.Asking<S>> read = ask.reader().read(request.value());
+            return read instanceof Read.Good<? extends Verb.Asking<S>> good
+                    ? good.value().filter()
+                    : Optional.empty();
+        }
+        return Optional.empty();
     }
 
     Read<Request> read(String query) {

@@ -1,7 +1,6 @@
 package io.windlass.edge.http.endpoint;
 
 import io.netty.channel.Channel;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -9,6 +8,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.base.wire.Sink;
+import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.HttpGate;
@@ -19,12 +19,15 @@ import io.windlass.edge.listener.SlowClients;
 import io.windlass.edge.overload.Shed;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
+import io.windlass.edge.stream.PushedStream;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.EventFilter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Streams the rows of all pages of a list, one page in flight at a time. A request with a {@code limit} gets
@@ -35,9 +38,6 @@ import java.util.Optional;
  * complete. Used on the connection's event loop.
  */
 final class RowExchange {
-    private static final long UNSENT_BYTES_MAX = 64 << 10;
-
-    private static final CharSequence LAST_EVENT = HttpHeaders.createOptimized("Last-Event-ID");
 
     private final EndpointHandler<?> handler;
     private final ListedRows.Shape shape;
@@ -84,8 +84,7 @@ final class RowExchange {
             // A pipelined request hears of no close that came before its turn.
             return;
         }
-        // Else the kernel takes megabytes that a stalled client never reads. Other transports ignore the option.
-        channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
+        Connections.limitUnsent(channel);
         response.exceptionHandler(trouble -> gone());
         response.closeHandler(closed -> gone());
         ListPages pages = new ListPages(
@@ -126,7 +125,7 @@ final class RowExchange {
      */
     private String firstQuery() {
         String query = request.query() == null ? "" : request.query();
-        String last = request.headers().get(LAST_EVENT);
+        String last = request.headers().get(EventStream.LAST_ID);
         return format == RowFormat.EVENTS && last != null
                 ? ListPages.behind(query, URLEncoder.encode(last, StandardCharsets.UTF_8))
                 : query;
@@ -172,10 +171,21 @@ final class RowExchange {
             response.end(format.tail());
             handler.meter().answered(200, startNanos);
         } else {
-            Runnable more = () -> attempt(() -> ask(pages, sized(pages, next.get())));
+            Runnable more = () ->
+                    attempt(() -> goOn(handler, pages, query, page.cursor().orElseThrow()));
             written.onSuccess(any -> PageTurns.here().later(() -> room.written(more)))
                     .onFailure(why -> gone());
         }
+    }
+
+    private <S> void goOn(EndpointHandler<S> own, ListPages pages, String query, String cursor) {
+        Consumer<String> nextPage = next -> attempt(() -> ask(pages, sized(pages, ListPages.at(query, next))));
+        Optional<EventFilter<S>> filter =
+                format == RowFormat.LINES && !isGone && shape.columns().contains(ListedRows.CUT)
+                        ? pages.filter(own.call(), query)
+                        : Optional.empty();
+        filter.flatMap(found -> EventExport.begin(own, found, cursor, response, nextPage))
+                .ifPresentOrElse(cancel -> onGone = cancel, () -> nextPage.accept(cursor));
     }
 
     private void attempt(Runnable step) {
@@ -211,22 +221,29 @@ final class RowExchange {
         private Optional<EventStream> events = Optional.empty();
 
         @Override
-        public boolean isServerSent() {
-            return true;
+        public PushedStream.Framing framing() {
+            return PushedStream.Framing.EVENTS;
         }
 
         @Override
-        public void page(ListedRows page, Reply reply, Runnable then) {
+        public void open(String cut, Reply reply) {
             if (response.closed()) {
                 gone();
                 return;
             }
-            if (events.isEmpty()) {
-                begin(reply, Optional.empty());
-                events = Optional.of(new EventStream(request));
-                events.get().begin(() -> {}, RowExchange.this::gone);
-                events.get().heartbeat();
-            }
+            begin(reply, Optional.empty());
+            events = Optional.of(new EventStream(request));
+            events.get().begin(() -> {}, RowExchange.this::gone);
+            position(cut);
+        }
+
+        @Override
+        public void position(String cut) {
+            events.orElseThrow().position(cut);
+        }
+
+        @Override
+        public void page(ListedRows page, Runnable then) {
             handler.heavy()
                     .of(Priority.NORMAL)
                     .run(page.rows().size() * RowFormat.USUAL_ROW_BYTES, () -> format.rows(shape, page.rows()))
@@ -243,11 +260,6 @@ final class RowExchange {
         @Override
         public void rows(Sink rows, Runnable then) {
             events.orElseThrow().write(rows.array(), rows.length(), then);
-        }
-
-        @Override
-        public boolean isOpen() {
-            return hasBegun;
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.access.Credentials;
+import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.Problem;
@@ -21,6 +22,7 @@ public final class Responder {
     static final CharSequence REPLAYED = HttpHeaders.createOptimized("Idempotency-Replayed");
     private static final CharSequence TRUE = HttpHeaders.createOptimized("true");
     private static final int UNAUTHORIZED = 401;
+    private static final int UNAVAILABLE = 503;
     private static final CharSequence AUTHENTICATE = HttpHeaders.createOptimized("WWW-Authenticate");
     private static final CharSequence BEARER = HttpHeaders.createOptimized("Bearer realm=\"windlass\"");
 
@@ -86,7 +88,17 @@ public final class Responder {
         if (problem.status() == UNAUTHORIZED) {
             response.headers().set(AUTHENTICATE, BEARER);
         }
-        send(response, problem.status(), MediaTypes.PROBLEM, JsonWriter.write(problem));
+        if (problem.status() == UNAVAILABLE && EventStream.isMarked(response)) {
+            response.headers().set(HttpHeaders.CACHE_CONTROL, "no-store");
+            send(
+                    response,
+                    200,
+                    EventStream.MEDIA_TYPE,
+                    EventStream.retry(
+                            problem.retryAfterSeconds(), problem.kind().code()));
+        } else {
+            send(response, problem.status(), MediaTypes.PROBLEM, JsonWriter.write(problem));
+        }
         return problem.status();
     }
 

@@ -57,6 +57,10 @@ public record SharedHttp(
         Gauge.builder("windlass.http.body.bytes", bodies, MemoryPool::used)
                 .description("Memory that buffers incomplete request bodies and frames")
                 .register(registry);
+        StreamThreads streams = new StreamThreads();
+        Gauge.builder("windlass.stream.lag.events", streams, StreamThreads::lag)
+                .description("Logged events that the slowest stream of /v1/events has yet to pass")
+                .register(registry);
         MemoryPool unbounded = new MemoryPool("replies", Long.MAX_VALUE);
         long reserve = Math.min(bodies.limit() / 2, Math.max(RESERVE_MIN, bodies.limit() / 4));
         return new SharedHttp(
@@ -68,7 +72,7 @@ public record SharedHttp(
                 bodies,
                 unbounded,
                 unbounded,
-                new StreamThreads(),
+                streams,
                 HeavyWork.Queues.create(),
                 new UserStreams(),
                 List.of());

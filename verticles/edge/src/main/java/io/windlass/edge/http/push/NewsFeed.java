@@ -4,6 +4,7 @@ import io.windlass.edge.http.connection.PushConnection;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.listener.LargeReply;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Resumable;
 import io.windlass.kernel.partition.Watch;
 import java.util.List;
 import java.util.function.Consumer;
@@ -53,7 +54,13 @@ final class NewsFeed {
                 line.sendAway();
                 return;
             }
-            messages.forEach(line::send);
+            for (int i = 0; i < messages.size(); i++) {
+                if (news.get(i) instanceof Resumable resumable) {
+                    line.send(messages.get(i), resumable.position());
+                } else {
+                    line.send(messages.get(i));
+                }
+            }
             line.flush();
         } catch (RuntimeException | Error exception) {
             InternalErrors.HTTP.add(exception);

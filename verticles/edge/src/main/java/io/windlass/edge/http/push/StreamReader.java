@@ -2,6 +2,8 @@ package io.windlass.edge.http.push;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.connection.EventStream;
+import io.windlass.edge.http.endpoint.ListPages;
 import io.windlass.edge.http.handler.ForeignPages;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
@@ -13,9 +15,12 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Resumable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Service;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +55,11 @@ record StreamReader(Permission permission, HttpGate gate, RequestReader reader) 
             return Optional.empty();
         }
         String query = request.query() == null ? "" : request.query();
+        String last = request.headers().get(EventStream.LAST_ID);
+        if (last != null
+                && permission.fields().stream().anyMatch(field -> field.name().equals(Resumable.FROM))) {
+            query = ListPages.behind(query, URLEncoder.encode(last, StandardCharsets.UTF_8));
+        }
         Read<Request> read = reader.read(entry.caller().principal(), path, query, NO_BODY, Optional.empty());
         if (read instanceof Read.Bad<Request> bad) {
             Responder.send(request.response(), Problem.of(bad.why()));

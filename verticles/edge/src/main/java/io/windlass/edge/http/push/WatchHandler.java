@@ -67,23 +67,15 @@ public record WatchHandler<S>(
     }
 
     private void open(HttpServerRequest request, Request parsed) {
-        Read<Verb.Watching<S>> read = verb.reader().read(parsed);
-        if (read instanceof Read.Bad<Verb.Watching<S>> bad) {
-            Responder.send(request.response(), Problem.of(bad.why()));
-            return;
-        }
-        Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>) read).value();
-        Consumer<PushConnection> feed = line -> new NewsFeed(line, rendering, unread.get())
-                .begin(onNews -> service.watch(feature, watching, parsed, onNews));
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
         service.call(feature, verb, parsed, reply -> {
             request.resume();
-            Responder.attempt(request.response(), () -> begin(request, reply, feed));
+            Responder.attempt(request.response(), () -> begin(request, reply, parsed));
         });
     }
 
-    private void begin(HttpServerRequest request, Reply reply, Consumer<PushConnection> feed) {
+    private void begin(HttpServerRequest request, Reply reply, Request parsed) {
         if (!reply.isAccepted()) {
             Responder.send(request.response(), reply);
             return;
@@ -92,6 +84,15 @@ public record WatchHandler<S>(
             // The client has already disconnected, so a close handler would never run.
             return;
         }
+        // Only now, because a node that starts lacks the tables that this needs.
+        Read<Verb.Watching<S>> read = verb.reader().read(parsed);
+        if (read instanceof Read.Bad<Verb.Watching<S>> bad) {
+            Responder.send(request.response(), Problem.of(bad.why()));
+            return;
+        }
+        Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>) read).value();
+        Consumer<PushConnection> feed = line -> new NewsFeed(line, rendering, unread.get())
+                .begin(onNews -> service.watch(feature, watching, parsed, onNews));
         if (request.canUpgradeToWebSocket()) {
             connections.upgrade(request, QUEUE_BYTES, socket -> {
                 feed.accept(socket);

@@ -14,10 +14,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * One WebSocket: many requests in flight, answered as they are done, in any order.
  *
  * <p>Reading pauses while too many requests are in flight or the write queue is full; the socket is
- * closed if the queue stays full. Used on the connection's loop.
+ * closed if its client stops reading. A client that only subscribes is read on, so that its pings are answered. Used on
+ * the connection's loop.
  */
 final class StreamSocket implements Subscriptions.Outlet {
     private static final long NO_TIMER = -1;
+    private static final int LOOKS = 10;
 
     /** Beyond this many requests of all its sockets, a turn of the event loop would take longer than clients wait. */
     private static final int ALL_MAX = 8_192;
@@ -33,6 +35,7 @@ final class StreamSocket implements Subscriptions.Outlet {
     private final Queue<Runnable> awaitingRoom = new ArrayDeque<>();
     private int inFlight;
     private boolean isPaused;
+    private boolean hasAskedBehind;
     private long slowTimer = NO_TIMER;
 
     StreamSocket(TextSocket socket, StreamService service, StreamLimits limits, AtomicInteger allInFlight) {
@@ -48,6 +51,7 @@ final class StreamSocket implements Subscriptions.Outlet {
             stopTimer();
             service.end();
         });
+        socket.whenFlooded(this::applyBackPressure);
         socket.read(limits.messageBytes(), this::message);
     }
 
@@ -57,6 +61,7 @@ final class StreamSocket implements Subscriptions.Outlet {
             return;
         }
         inFlight++;
+        hasAskedBehind = true;
         allInFlight.incrementAndGet();
         applyBackPressure();
         service.serve(bytes, this, this::answer);
@@ -114,18 +119,27 @@ final class StreamSocket implements Subscriptions.Outlet {
         }
         boolean isFull = socket.isFull();
         if (isFull && slowTimer == NO_TIMER) {
-            slowTimer = vertx.setTimer(
-                    limits.slow().toMillis(), tooLong -> socket.abort(TextSocket.CloseCode.POLICY, "slow-reader"));
+            slowTimer = vertx.setPeriodic(limits.slow().toMillis() / LOOKS, timer -> closeIfStalled());
         } else if (!isFull) {
             stopTimer();
         }
-        boolean pauses = isFull || inFlight >= limits.requests() || (inFlight >= SHARE && allInFlight.get() >= ALL_MAX);
+        hasAskedBehind &= isFull || inFlight > 0;
+        boolean pauses = (isFull && hasAskedBehind)
+                || socket.isFlooded()
+                || inFlight >= limits.requests()
+                || (inFlight >= SHARE && allInFlight.get() >= ALL_MAX);
         if (pauses && !isPaused) {
             isPaused = true;
             socket.pause();
         } else if (!pauses && isPaused) {
             isPaused = false;
             socket.resume();
+        }
+    }
+
+    private void closeIfStalled() {
+        if (socket.stalledNanos(System.nanoTime()) >= limits.slow().toNanos()) {
+            socket.abort(TextSocket.CloseCode.POLICY, "slow-reader");
         }
     }
 

@@ -35,7 +35,8 @@ final class Subscriptions {
     private static final String SUBSCRIBE = "subscribe";
     private static final String UNSUBSCRIBE = "unsubscribe";
     private static final String PATH = "/v1/events";
-    private static final List<String> MEMBERS = List.of("op", "id", "features", "from", "types", "account_id");
+    private static final List<String> MEMBERS =
+            List.of("op", "id", "features", "from", "types", "account_id", "progress");
     private static final int COUNT_MAX = 16;
 
     private final PathTrie<HttpHandler> handlers;
@@ -79,6 +80,9 @@ final class Subscriptions {
         if (open.containsKey(id) || open.size() == COUNT_MAX) {
             return invalid("id", "a connection has 16 subscriptions at most, each with its own id");
         }
+        if (!(message.getOrDefault("progress", false) instanceof Boolean progress)) {
+            return invalid("progress", "progress must be true or false");
+        }
         String query = parameter(message, "from") + parameter(message, "types") + parameter(message, "account_id");
         Optional<Problem> outOfReach = Gate.refuse(caller, PATH, query);
         if (outOfReach.isPresent()) {
@@ -99,8 +103,8 @@ final class Subscriptions {
         }
         ListPages pages =
                 new ListPages(handler.call(), handler.rows().orElseThrow(), caller, List.of(), Optional.empty());
-        EventFollower<?> follower =
-                new EventFollower<>(handler, pages, query, new SubscriptionOutput(id, outlet, () -> open.remove(id)));
+        EventFollower<?> follower = new EventFollower<>(
+                handler, pages, query, new SubscriptionOutput(id, outlet, progress, () -> open.remove(id)));
         open.put(id, follower);
         follower.begin();
         return Optional.empty();

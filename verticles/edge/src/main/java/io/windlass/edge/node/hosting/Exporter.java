@@ -52,6 +52,7 @@ final class Exporter {
     private boolean isAwaited;
     private int failedSends;
     private int idleLooks;
+    private int number;
 
     /** Whether the sink has not caught up since it was last asked for its position. */
     private boolean isBehind;
@@ -72,6 +73,10 @@ final class Exporter {
             isAwaited = true;
             partition.committed(ExportFeature.ONLY).settleWith(() -> isSettled(partition));
         }
+        long sent =
+                Math.max(taken, Math.max(noted(partition), partition.events().expired()));
+        number = partition.committed().partition();
+        sink.lags(number, leadership.isHere() ? partition.committed().sequence() - sent : 0);
         if (!isBusy) {
             next(partition);
         } else if (partition.isPaused()) {
@@ -82,6 +87,7 @@ final class Exporter {
     /** Stops exporting, because the partition is stopping. */
     void end() {
         hasEnded = true;
+        sink.lags(number, 0);
     }
 
     private void next(Partition partition) {

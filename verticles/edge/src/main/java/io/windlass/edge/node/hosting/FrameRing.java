@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /** The newest frames of a partition, kept while a stream is open. It outlives the runs of the partition. */
 public final class FrameRing implements Service.Tail {
@@ -99,9 +101,14 @@ public final class FrameRing implements Service.Tail {
     }
 
     @Override
-    public <S> int read(Feature<S> feature, long sequence, int max, Consumer<LoggedEvents.Logged<S>> receiver) {
+    public <S> int read(
+            Feature<S> feature,
+            long sequence,
+            int max,
+            IntPredicate isWanted,
+            Consumer<LoggedEvents.Logged<S>> receiver) {
         return holding(sequence)
-                .flatMap(frame -> decoder.map(own -> own.read(feature, frame, sequence, max, receiver)))
+                .flatMap(frame -> decoder.map(own -> own.read(feature, frame, sequence, max, isWanted, receiver)))
                 .orElse(0);
     }
 
@@ -113,10 +120,37 @@ public final class FrameRing implements Service.Tail {
     }
 
     @Override
-    public <S> void withState(Feature<S> feature, Consumer<Optional<S>> receiver) {
+    public long newest() {
+        return newest;
+    }
+
+    @Override
+    public Service.Frames fromFiles(int writer, long last) {
+        return new LogFrames(this, writer, last);
+    }
+
+    @Override
+    public <S> CompletableFuture<Boolean> withState(Feature<S> feature, Consumer<S> receiver) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        visit(
+                here -> here.events()
+                        .withRows(
+                                () -> {
+                                    receiver.accept(here.committed(feature));
+                                    done.complete(true);
+                                },
+                                () -> done.complete(false)),
+                () -> done.complete(false));
+        return done;
+    }
+
+    /**
+     * Runs {@code visitor} on the partition's loop once its rows are current, or else {@code otherwise}.
+     */
+    void visit(Consumer<Partition> visitor, Runnable otherwise) {
         Freshness seen = Freshness.ANY.after(List.of(new Position(partition(), newest)));
-        if (!verticle.read(seen, here -> receiver.accept(here.map(rows -> rows.committed(feature))))) {
-            receiver.accept(Optional.empty());
+        if (!verticle.read(seen, here -> here.ifPresentOrElse(visitor, otherwise))) {
+            otherwise.run();
         }
     }
 

@@ -178,7 +178,7 @@ public final class EventCodec {
     }
 
     /** Peeks at the {@link Event#shownType} of the next event. */
-    int nextType(Source source) {
+    public int nextType(Source source) {
         int start = source.position();
         int type = head(source).shownType(source);
         source.position(start);

@@ -197,6 +197,23 @@ public final class EventReader {
         return new Row(events, next);
     }
 
+    /** See {@link EventLookup#readFrames}. */
+    List<Consensus.Proposal> frames(History index, long sequence, long last, int bytesWanted) throws IOException {
+        List<Consensus.Proposal> frames = new ArrayList<>();
+        for (long next = sequence, bytes = 0; next <= last && bytes < bytesWanted; ) {
+            LogReader.Frame frame = log.read(index, index.before(next), next);
+            LogFrameHeader header = frame.header();
+            if (frame.payload().length == 0) {
+                break;
+            }
+            frames.add(new Consensus.Proposal(
+                    header.firstSequence(), header.timeNanos(), header.count(), frame.payload()));
+            next = header.firstSequence() + header.count();
+            bytes += frame.payload().length;
+        }
+        return frames;
+    }
+
     /**
      * The sequence of the last event at or before {@code timeNanos}; 0 if there is none. Uses
      * binary search, since frame times increase.

@@ -5,7 +5,7 @@ import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.LetterEndpoints;
 import io.windlass.features.queue.http.LetterTopics;
 import io.windlass.features.queue.http.ListGroups;
-import io.windlass.features.queue.http.LiveTopic;
+import io.windlass.features.queue.http.LivePosition;
 import io.windlass.features.queue.http.PollRequest;
 import io.windlass.features.queue.http.PurgeRequest;
 import io.windlass.features.queue.http.ReadLetters;
@@ -168,7 +168,7 @@ public final class RemoteEndpoints {
     }
 
     private Endpoint<Topics> live() {
-        var form = form(LiveTopic.Wanted.class);
+        var form = form(LivePosition.Asked.class);
         Verb.Reader<Verb.Watching<Topics>> reader =
                 mirrored(request -> new RemoteLive(remote.broker(), form.read(request)).watching());
         return with(form, new Verb.Watch<>(((Verb.Watch<Topics>) embedded.verb()).messages(), reader));

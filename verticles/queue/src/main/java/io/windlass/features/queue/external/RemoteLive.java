@@ -1,5 +1,6 @@
 package io.windlass.features.queue.external;
 
+import io.windlass.features.queue.http.LivePosition;
 import io.windlass.features.queue.http.LiveTopic;
 import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.state.Logs;
@@ -29,6 +30,7 @@ final class RemoteLive implements Follower<Topics> {
 
     private final RemoteBroker broker;
     private final LiveTopic.Wanted wanted;
+    private final LivePosition position;
     private final Map<Integer, Long> next = new HashMap<>();
 
     /** Kept until the client has them, also when a later read fails. */
@@ -36,9 +38,10 @@ final class RemoteLive implements Follower<Topics> {
 
     private int turn;
 
-    RemoteLive(RemoteBroker broker, LiveTopic.Wanted wanted) {
+    RemoteLive(RemoteBroker broker, LivePosition.Asked asked) {
         this.broker = broker;
-        this.wanted = wanted;
+        this.position = new LivePosition(asked);
+        this.wanted = position.wanted();
     }
 
     Verb.Watching<Topics> watching() {
@@ -55,7 +58,7 @@ final class RemoteLive implements Follower<Topics> {
 
     @Override
     public List<Document> found() {
-        List<Document> all = List.copyOf(news);
+        List<Document> all = position.mark(news);
         news.clear();
         return all;
     }
@@ -106,7 +109,7 @@ final class RemoteLive implements Follower<Topics> {
     private void begin(List<NamedPartition> lanes, Map<NamedPartition, Long> starts, Map<NamedPartition, Long> ends) {
         List<LiveTopic.From> all = new ArrayList<>();
         for (NamedPartition lane : lanes) {
-            long from = wanted.from(starts.get(lane), ends.get(lane));
+            long from = position.start(lane.partition(), wanted.from(starts.get(lane), ends.get(lane)));
             next.put(lane.partition(), from);
             all.add(new LiveTopic.From(lane.partition(), from));
         }

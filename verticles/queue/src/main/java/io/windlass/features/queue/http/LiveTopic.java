@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 /** Streams a topic's messages to one client, in order within each partition. */
 public final class LiveTopic implements Follower<Topics> {
     private final Wanted wanted;
+    private final LivePosition position;
     private final Unpacker unpacker;
     private final Supplier<Spreading> spreading;
     private final List<Document> news = new ArrayList<>();
@@ -35,9 +36,10 @@ public final class LiveTopic implements Follower<Topics> {
     /** The progress in each log with partitions of the topic, by its index. */
     private final Map<Integer, LiveRead.Place> places = new TreeMap<>();
 
-    LiveTopic(Wanted wanted, Unpacker unpacker, Supplier<Spreading> spreading) {
+    LiveTopic(LivePosition.Asked asked, Unpacker unpacker, Supplier<Spreading> spreading) {
         this.spreading = spreading;
-        this.wanted = wanted;
+        this.position = new LivePosition(asked);
+        this.wanted = position.wanted();
         this.unpacker = unpacker;
     }
 
@@ -96,12 +98,13 @@ public final class LiveTopic implements Follower<Topics> {
 
     @Override
     public List<Document> found() {
-        List<Document> all = List.copyOf(news);
+        List<Document> all = position.mark(news);
         news.clear();
         return all;
     }
 
     private Step<Topics, Answer> begin(int logs, FindTopic.Found topic) {
+        position.follow(topic.topic());
         Spreading spread = spreading.get();
         Map<Integer, LiveRead.Start> starts = new TreeMap<>();
         Stream<Route> routes = wanted.partition
@@ -111,9 +114,13 @@ public final class LiveTopic implements Follower<Topics> {
         routes.forEach(route -> starts.put(
                 spread.index(topic.isSpread() ? route : wanted.topic.route(), logs), new LiveRead.Start(wanted)));
         return FindTopic.whenCopied(wanted.topic, () -> Plan.readEach(starts)).then(found -> {
-            places.putAll(found);
             Map<Integer, Long> offsets = new TreeMap<>();
-            found.values().forEach(place -> offsets.putAll(place.offsets()));
+            found.forEach((log, place) -> {
+                Map<Integer, Long> own = new TreeMap<>(place.offsets());
+                own.replaceAll(position::start);
+                offsets.putAll(own);
+                places.put(log, new LiveRead.Place(place.topic(), own, 0));
+            });
             news.add(new Begin(
                     "begin",
                     offsets.entrySet().stream()

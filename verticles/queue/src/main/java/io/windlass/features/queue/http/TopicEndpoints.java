@@ -128,7 +128,7 @@ public final class TopicEndpoints {
     private static Endpoint<Topics> live(Unpacker unpacker, Spreading spread) {
         return RecordEndpoint.get(814, TOPIC + "/live", READ, "Streams the messages of a topic as they arrive")
                 .serves(
-                        LiveTopic.Wanted.class,
+                        LivePosition.Asked.class,
                         form -> new Verb.Watch<>(
                                 List.of(
                                         RecordEndpoint.result(LiveTopic.Begin.class),

@@ -61,7 +61,7 @@ class AddedLogsTest {
     @Test
     void aStreamTakesInThePartitionsOfTheAddedLogs() {
         LiveTopic live = new LiveTopic(
-                new LiveTopic.Wanted(ID, Optional.empty(), Optional.empty()),
+                new LivePosition.Asked(new LiveTopic.Wanted(ID, Optional.empty(), Optional.empty()), Optional.empty()),
                 Unpacker.NONE,
                 () -> new Spreading(false, 1, (SpreadTopics) logs.get(0).shared()));
         queue.run(live.next());

@@ -46,7 +46,7 @@ class BoundedReadsTest {
     void aStreamGetsALargeBatchInPieces() {
         shop.store("orders", Batches.gzipped(Batches.of(2_500, 0, 0), 2_500));
         LiveTopic.Wanted all = new LiveTopic.Wanted(new Topic.Id(0, "orders"), Optional.empty(), Optional.of("0"));
-        LiveTopic live = new LiveTopic(all, unpacker, () -> Spreading.NONE);
+        LiveTopic live = new LiveTopic(new LivePosition.Asked(all, Optional.empty()), unpacker, () -> Spreading.NONE);
 
         List<Integer> pieces =
                 Stream.generate(() -> shop.news(live).size()).limit(4).toList();

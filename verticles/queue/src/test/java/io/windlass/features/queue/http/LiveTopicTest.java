@@ -62,6 +62,9 @@ class LiveTopicTest {
 
     private static LiveTopic live(Optional<Integer> partition, Optional<String> offset) {
         Topic.Id orders = new Topic.Id(0, "orders");
-        return new LiveTopic(new LiveTopic.Wanted(orders, partition, offset), Unpacker.NONE, () -> Spreading.NONE);
+        return new LiveTopic(
+                new LivePosition.Asked(new LiveTopic.Wanted(orders, partition, offset), Optional.empty()),
+                Unpacker.NONE,
+                () -> Spreading.NONE);
     }
 }

@@ -131,7 +131,7 @@ final class EventEndpoints {
                 request.tenant(),
                 new EventCursor(from, Optional.empty()).unless(asked.cursor),
                 asked.limit,
-                wanted.form(asked.accountId)));
+                wanted.ofUser(caller.user().isPresent()).form(asked.accountId)));
     }
 
     private static Read<EventPage> journal(JournalRequest asked, Request request) {

@@ -3,7 +3,7 @@ package io.windlass.features.wallet.api;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.accounts.PrefixCommand;
-import io.windlass.features.wallet.history.PaymentIndex;
+import io.windlass.features.wallet.index.PaymentIndex;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdClaim;

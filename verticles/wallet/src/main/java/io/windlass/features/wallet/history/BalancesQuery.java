@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -16,6 +17,7 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.NamedType;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
@@ -30,9 +32,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Reads the balances of many accounts at one cut through all partitions; without one, the newest. */
-public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) implements Plan<Wallets> {
+/** Reads the balances of many accounts at one cut through all partitions; without one, the newest. The
+ * events after that cut lead from them to the present balances, see {@link UntoldSides}.
+ */
+public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut, long askedAtNanos)
+        implements Plan<Wallets> {
     static final int ACCOUNTS_MAX = 1_000;
 
     /**
@@ -41,9 +47,21 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
      * @param sequence the partition's sequence in the cut
      * @param balances the balances by account id
      * @param transit the balances of its accounts with the other partitions
+     * @param timeNanos the time of its last event in the cut; 0 from a node of format 5
+     * @param nextNanos the time of the event after that, if there is one
      */
     private record Part(
-            int partition, long sequence, Map<String, StripeSum> balances, Map<Currency, BigInteger> transit) {}
+            int partition,
+            long sequence,
+            Map<String, StripeSum> balances,
+            Map<Currency, BigInteger> transit,
+            @Since(6) long timeNanos,
+            @Since(6) long nextNanos,
+            @Since(6) boolean hasChecksums) {
+        Moment moment() {
+            return new Moment(partition, sequence, timeNanos);
+        }
+    }
 
     /** The money of one currency that is between partitions. */
     public record TransitBalance(
@@ -61,12 +79,33 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             @Property(max = ACCOUNTS_MAX, example = "nobody")
             List<String> missing,
 
-            @Property List<TransitBalance> inTransit)
+            @Property List<TransitBalance> inTransit,
+
+            @Since(6)
+            @Property(
+                    value = "Set if a transfer between partitions may count otherwise than its event.",
+                    omitted = true)
+            Optional<Boolean> estimated)
             implements RecordDocument {}
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        return Plan.readAll(partitions, new Look(tenant, accountIds, cut)).map(this::answer);
+        return Plan.readAll(partitions, new Look(tenant, accountIds, cut)).then(parts -> {
+            if (partitions == 1 || parts.size() < partitions || parts.stream().anyMatch(part -> part.timeNanos == 0)) {
+                return Plan.done(answer(parts, Optional.empty(), partitions == 1));
+            }
+            List<Moment> moments = parts.stream().map(Part::moment).toList();
+            HalfPosted search =
+                    new HalfPosted(tenant, "", moments, parts.stream().allMatch(Part::hasChecksums));
+            long takenNanos = parts.stream().mapToLong(Part::nextNanos).reduce(askedAtNanos, Math::min);
+            return new UntoldSides(tenant, moments, search, takenNanos)
+                    .find(partitions)
+                    .then(
+                            found -> Plan.done(answer(parts, Optional.of(found), search.isExact())),
+                            refusal -> refusal.equals(HalfPosted.TOO_FAR)
+                                    ? Plan.done(answer(parts, Optional.empty(), false))
+                                    : Plan.refuse(refusal));
+        });
     }
 
     private record Look(int tenant, List<String> accountIds, Optional<PastCut> cut) implements Lookup<Wallets, Part> {
@@ -80,7 +119,7 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             if (cut.isEmpty()) {
                 Map<String, StripeSum> balances = new HashMap<>();
                 here.forEach((id, account) -> balances.put(id, StripeSum.of(account, now, state)));
-                return keep(own, now, balances, transit);
+                return keep(own, now, Long.MAX_VALUE, balances, transit, state);
             }
             if (here.isEmpty() && !cut.get().covers(now.partition())) {
                 return new Finding.Found<>(Answer.done());
@@ -115,6 +154,9 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
                 PastTransit transit,
                 Map<String, WalletAccount> here) {
             Moment then = log.moment(sequence);
+            long nextNanos = sequence < log.newest().sequence() && log.floor(sequence + 1) > sequence
+                    ? log.moment(sequence + 1).timeNanos()
+                    : Long.MAX_VALUE;
             return StandingHistory.read(
                     log,
                     here.values(),
@@ -129,17 +171,33 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
                                         past.stop().sequence(),
                                         then,
                                         state)));
-                        return keep(own, then, balances, transit);
+                        return keep(own, then, nextNanos, balances, transit, state);
                     });
         }
 
         private Finding<Wallets> keep(
-                Consumer<Part> own, Moment then, Map<String, StripeSum> balances, PastTransit transit) {
-            return Lookup.done(own, new Part(then.partition(), then.sequence(), balances, transit.sums()));
+                Consumer<Part> own,
+                Moment then,
+                long nextNanos,
+                Map<String, StripeSum> balances,
+                PastTransit transit,
+                Wallets state) {
+            boolean hasChecksums = state.crossings().checksums().areWhole(then.partition());
+            return Lookup.done(
+                    own,
+                    new Part(
+                            then.partition(),
+                            then.sequence(),
+                            balances,
+                            transit.sums(),
+                            then.timeNanos(),
+                            nextNanos,
+                            hasChecksums));
         }
     }
 
-    private Answer answer(List<Part> parts) {
+    /** Without {@code corrections}, the balances are those that the partitions have posted. */
+    private Answer answer(List<Part> parts, Optional<List<GroupScan.Correction>> corrections, boolean isExact) {
         EventCut reached = EventCut.BEGINNING;
         Map<String, StripeSum> all = new HashMap<>();
         SortedMap<Currency, BigInteger> transit = new TreeMap<>(Comparator.comparingInt(Currency::number));
@@ -149,18 +207,30 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             part.transit.forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
         }
         List<TransitBalance> inTransit = transit.entrySet().stream()
-                .filter(sum -> sum.getValue().signum() != 0)
+                .filter(sum -> corrections.isEmpty() && sum.getValue().signum() != 0)
                 .map(sum -> new TransitBalance(
                         JournalEntry.TRANSIT, sum.getKey().code(), sum.getKey().format(sum.getValue())))
                 .toList();
+        Map<Id128, List<GroupScan.Correction>> byAccount =
+                corrections.orElse(List.of()).stream().collect(Collectors.groupingBy(GroupScan.Correction::account));
         List<Described.Balance> balances = accountIds.stream()
                 .map(all::get)
                 .filter(Objects::nonNull)
-                .map(StripeSum::shown)
+                .map(sum -> sum.shown(
+                        byAccount.isEmpty()
+                                ? List.of()
+                                : byAccount.getOrDefault(Wallets.name(tenant, sum.accountId()), List.of())))
                 .toList();
         List<String> missing =
                 accountIds.stream().filter(id -> !all.containsKey(id)).toList();
-        return Answer.done(new BalancesAtCut(reached.positions(), balances, missing, inTransit));
+        // A payment can be in the cut although its receiver was opened just after it.
+        boolean isWhole = isExact && missing.stream().noneMatch(id -> byAccount.containsKey(Wallets.name(tenant, id)));
+        return Answer.done(new BalancesAtCut(
+                reached.positions(),
+                balances,
+                missing,
+                inTransit,
+                Optional.of(true).filter(any -> !isWhole)));
     }
 
     /** A request for the balances of many accounts at one moment. */
@@ -180,7 +250,7 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             return EventCut.read(PastCut.CUT, cut.orElse(List.of()))
                     .then(named -> PastCut.of(request, named, atTimeNanos))
                     .then(past -> valueDate.isEmpty()
-                            ? Read.good(new BalancesQuery(tenant, accounts, past))
+                            ? Read.good(new BalancesQuery(tenant, accounts, past, request.timeNanos()))
                             : Read.good(new ValueBalance(tenant, accounts, valueDate.get(), past.orElse(PastCut.NEWEST))
                                     .plan(Answer::done)));
         }

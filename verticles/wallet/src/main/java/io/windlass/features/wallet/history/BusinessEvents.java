@@ -9,6 +9,7 @@ import io.windlass.features.wallet.holds.HoldGroupWithdrawn;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -18,6 +19,7 @@ import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.tcc.GroupWithdrawn;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -64,7 +66,38 @@ public final class BusinessEvents {
 
     /** The business events of a logged one. Over all partitions each comes once. */
     public static List<BusinessEvent> of(Event<Wallets> event, Moment moment, Wallets state) {
+        if (event instanceof Transferred plain) {
+            // A sink asks this for every transfer, on the loop.
+            return List.of(transfer(
+                    EventNames.TRANSFER_SUCCEEDED,
+                    plain.transfer(state),
+                    state.currency(plain.currency()),
+                    0,
+                    Optional.empty()));
+        }
         return of(event, Movement.completed(event, state), moment, state);
+    }
+
+    /**
+     * The event as the user of an account may see it: without an operator's reason, and unless another payer was
+     * refused.
+     */
+    static Optional<BusinessEvent> forUser(BusinessEvent told, String accountId) {
+        if (told.data() instanceof WithReason reasoned) {
+            return Optional.of(new BusinessEvent(told.name(), told.tenant(), told.subjects(), reasoned.rest));
+        }
+        boolean isRefusal =
+                told.name().equals(EventNames.TRANSFER_REJECTED) || told.name().equals(EventNames.HOLD_REJECTED);
+        return Optional.of(told)
+                .filter(any -> !isRefusal || told.subjects().get(0).equals(accountId));
+    }
+
+    private record WithReason(Document rest, String reason) implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            rest.write(out);
+            out.text("reason", reason);
+        }
     }
 
     /** Those that concern one account. A movement comes where it is posted to that account. */
@@ -203,19 +236,26 @@ public final class BusinessEvents {
         }
         AccountChange change = ((AccountEvent.Changed) event).change();
         AccountKind kind = state.profile(change.handle()).kind();
-        return account(name, change.handle(), kind, change.after(), reason(event), moment, state);
+        return account(name, change.handle(), kind, change.after(), direction(event), moment, state)
+                .map(told -> new BusinessEvent(name, told.tenant(), told.subjects(), withReason(told.data(), event)));
     }
 
     /** The members that a client has sent with a freeze or with its end. */
     static Document reason(Event<Wallets> event) {
-        return out -> {
-            if (event instanceof AccountEvent.AccountFrozen frozen) {
-                out.text("direction", frozen.direction().word());
-                out.text("reason", frozen.reason());
-            } else if (event instanceof AccountEvent.AccountUnfrozen unfrozen) {
-                out.text("reason", unfrozen.reason());
-            }
-        };
+        return withReason(direction(event), event);
+    }
+
+    private static Document direction(Event<Wallets> event) {
+        return event instanceof AccountEvent.AccountFrozen frozen
+                ? out -> out.text("direction", frozen.direction().word())
+                : out -> {};
+    }
+
+    private static Document withReason(Document rest, Event<Wallets> event) {
+        if (event instanceof AccountEvent.AccountFrozen frozen) {
+            return new WithReason(rest, frozen.reason());
+        }
+        return event instanceof AccountEvent.AccountUnfrozen unfrozen ? new WithReason(rest, unfrozen.reason()) : rest;
     }
 
     private static Optional<BusinessEvent> account(

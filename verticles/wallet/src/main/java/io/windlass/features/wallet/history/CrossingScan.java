@@ -6,10 +6,13 @@ import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.Direction;
+import io.windlass.features.wallet.tcc.BranchEnded;
+import io.windlass.features.wallet.tcc.GroupHeard;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.math.BigInteger;
@@ -30,8 +33,14 @@ record CrossingScan(int tenant, String prefix, Moment cut, long last, boolean ha
     private static final int EVENTS_MIN = 256;
     private static final int EVENTS_MAX = 8_192;
 
-    /** A payer and a receiver, and whether each has the prefix. */
-    record Parties(Id128 from, Id128 to, Currency money, boolean hasPayer, boolean hasReceiver) {}
+    /** A payer and a receiver, whether each has the prefix, and whether the leg is one of a {@link GroupScan}. */
+    record Parties(
+            Id128 from,
+            Id128 to,
+            Currency money,
+            boolean hasPayer,
+            boolean hasReceiver,
+            @Since(6) boolean isOfGroup) {}
 
     /** One side of a movement. As on a clearing account, a debit is positive and a credit negative. */
     record PostedSide(Id128 id, Parties parties, BigInteger amount, long weight, Moment moment) {}
@@ -99,7 +108,8 @@ record CrossingScan(int tenant, String prefix, Moment cut, long last, boolean ha
                         transfer.to().name(),
                         state.currency(transfer.currency()),
                         transfer.from().text().startsWith(prefix),
-                        transfer.to().text().startsWith(prefix));
+                        transfer.to().text().startsWith(prefix),
+                        logged.event() instanceof GroupHeard || logged.event() instanceof BranchEnded);
                 BigInteger amount = BigInteger.valueOf(moved.debits() ? transfer.amount() : -transfer.amount());
                 sides.add(
                         new PostedSide(transfer.id().value(), parties, amount, moved.weight(logged), logged.moment()));

@@ -89,6 +89,11 @@ public final class EventPage implements Plan<Wallets> {
             return Optional.empty();
         }
 
+        /** Whether it also wants the events that concern the account without changing it. */
+        default boolean leavesTrail() {
+            return false;
+        }
+
         /** Matches the type numbers of the events to skip. */
         IntPredicate skipped();
 
@@ -159,6 +164,11 @@ public final class EventPage implements Plan<Wallets> {
             return Plan.refuse(refusal.get());
         }
         EventCut before = place.after().orElse(EventCut.BEGINNING);
+        EventCut whole = form.accountId().isPresent() ? withSiblings(before, found) : before;
+        if (!whole.equals(before)) {
+            place = new EventCursor(whole, place.end());
+            return begin(partitions);
+        }
         int generation = found.stream()
                 .min(Comparator.comparing((Part part) -> part.isOver(before))
                         .thenComparing(part -> part.writer(before)))
@@ -190,6 +200,21 @@ public final class EventPage implements Plan<Wallets> {
         return page.size() < limit && ++rounds < roundsMax && hasMore(cut, end)
                 ? begin(partitions)
                 : Plan.done(Answer.done(document(List.copyOf(page), cut, end)));
+    }
+
+    /** The position of a balance names one partition. If that has come from a split, so do the others. */
+    private static EventCut withSiblings(EventCut cut, List<Part> found) {
+        int generation = cut.sequences().isEmpty()
+                ? 0
+                : Lineage.generation(cut.sequences().firstKey());
+        EventCut whole = cut;
+        for (Part part : found) {
+            if (generation > 0 && generation <= part.ends().size() && cut.sequence(part.partition()) == 0) {
+                whole = whole.with(
+                        Lineage.in(generation, part.partition()), part.ends().get(generation - 1));
+            }
+        }
+        return whole;
     }
 
     /** Joins what the descendants of each partition of a generation have found of its events. */

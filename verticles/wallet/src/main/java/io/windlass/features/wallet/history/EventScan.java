@@ -86,22 +86,29 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
         Optional<WalletAccount> account =
                 form.accountId().flatMap(id -> state.find(tenant, id)).filter(found -> found.lastSequence() > after);
         boolean isPastSplits = Lineage.generation(partition) == 0 || after == now.sequence();
-        if (isPastSplits && isEmpty(account, after, end)) {
+        boolean isBeforeRestore = after > 0
+                && state.versionGaps().skipped(after) != state.versionGaps().skipped(Long.MAX_VALUE);
+        if (isPastSplits && !isBeforeRestore && isEmpty(account, after, end)) {
             return Lookup.done(own, new Part(partition, List.of(), Math.max(after, end) + 1, end, List.of()));
         }
+        OffTrailIndex index = state.part(OffTrailIndex.class);
         return new Finding.Traced<>(log -> {
+            if (isBeforeRestore) {
+                // This refuses a position that the restore has lost.
+                log.moment(after + Math.min(1, place.seenRows(log.ancestry().partitionAt(after + 1), after + 1)));
+            }
             Ancestry ancestry = log.ancestry();
-            // The heir has the events of an ancestor, but those of an account are where the account is.
+            // The heir has the events of an ancestor, but those that changed an account are where the account is.
             boolean isOfHeir = account.isEmpty() && after < ancestry.publishedAfter();
             return isOfHeir || isEmpty(account, after, end)
                     ? rows -> Lookup.done(
                             own, new Part(partition, List.of(), Math.max(after, end) + 1, end, ancestry.ends()))
-                    : read(own, log, account, after, end);
+                    : read(own, log, account, index, after, end);
         });
     }
 
     private boolean isEmpty(Optional<WalletAccount> account, long after, long end) {
-        return after >= end || (form.accountId().isPresent() && account.isEmpty());
+        return after >= end || (form.accountId().isPresent() && account.isEmpty() && !form.leavesTrail());
     }
 
     /** Adds events from {@code first} on to {@code found}; returns the next sequence to read. */
@@ -153,25 +160,37 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
     }
 
     private Function<Wallets, Finding<Wallets>> read(
-            Consumer<Part> own, LoggedEvents<Wallets> log, Optional<WalletAccount> account, long after, long end) {
+            Consumer<Part> own,
+            LoggedEvents<Wallets> log,
+            Optional<WalletAccount> account,
+            OffTrailIndex index,
+            long after,
+            long end) {
         List<LoggedEvents.Logged<Wallets>> found = new ArrayList<>();
         long first = Math.max(after, form.search().before(log));
         Ancestry ancestry = log.ancestry();
         long last = Math.min(
                 Math.min(end, ancestry.endOf(ancestry.partitionAt(after + 1))),
                 form.search().last(log));
-        long next = first >= last
-                ? last + 1
-                : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
-                        .orElseGet(() -> scan(log, first + 1, last, found));
+        Optional<OffTrailIndex.Search> aside = form.accountId()
+                .filter(any -> form.leavesTrail() && first < last && after >= ancestry.publishedAfter())
+                .map(id -> index.search(log, tenant, id, first + 1, last, limit));
+        long reach = Math.min(last, aside.map(search -> search.next() - 1).orElse(last));
+        long next = first >= reach
+                ? reach + 1
+                : account.map(one -> follow(new AccountTrail(log, one), first, reach, found))
+                        .orElseGet(() -> form.accountId().isPresent() ? reach + 1 : scan(log, first + 1, last, found));
         int partition = log.newest().partition();
         List<LoggedEvents.Facts<Wallets>> announced = new ArrayList<>();
         long stop = form.announced().isEmpty() ? next : announcements(log, first + 1, next, announced);
-        found.removeIf(logged -> logged.moment().sequence() > Math.min(last, stop - 1));
         return state -> {
+            List<LoggedEvents.Logged<Wallets>> events = new ArrayList<>(found);
+            aside.ifPresent(search -> events.addAll(
+                    index.complete(search, tenant, form.accountId().orElseThrow(), state)));
+            events.removeIf(logged -> logged.moment().sequence() > Math.min(last, stop - 1));
             List<Placed> rows = rows(announced, state);
             for (List<EventRow> all : state.reversals()
-                    .showing(() -> RowNotFetchedException.readEach(found, logged -> form.rows(logged, state)))) {
+                    .showing(() -> RowNotFetchedException.readEach(events, logged -> form.rows(logged, state)))) {
                 rows.addAll(Placed.of(all, place, tenant));
             }
             return Lookup.done(own, new Part(partition, rows, stop > last ? end + 1 : stop, end, ancestry.ends()));

@@ -4,6 +4,7 @@ import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.MessageType;
 import java.util.ArrayList;
@@ -13,20 +14,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The events that a client asks for.
  *
  * @param logged the type numbers of logged events
  * @param business the names of business events
+ * @param isOfUser see {@link BusinessEvents#forUser}
  */
-public record EventSelection(Set<Integer> logged, Set<String> business) {
+public record EventSelection(
+        Set<Integer> logged, Set<String> business, @Since(6) boolean isOfUser) {
     /** Without {@code types} a client gets the logged events, so that no movement comes twice. */
-    public static final EventSelection LOGGED =
-            new EventSelection(EventTypes.ALL.stream().map(MessageType::number).collect(Collectors.toSet()), Set.of());
+    public static final EventSelection LOGGED = new EventSelection(
+            EventTypes.ALL.stream().map(MessageType::number).collect(Collectors.toSet()), Set.of(), false);
 
     /** All business events; each tells of two accounts at most, and of no balance. */
-    public static final EventSelection BUSINESS = new EventSelection(Set.of(), Set.copyOf(EventNames.ALL));
+    public static final EventSelection BUSINESS = new EventSelection(Set.of(), Set.copyOf(EventNames.ALL), false);
+
+    public EventSelection ofUser(boolean isUser) {
+        return new EventSelection(logged, business, isUser);
+    }
 
     /** The form of {@code /v1/events}, for the events of all accounts or of one. */
     public EventPage.Form form(Optional<String> accountId) {
@@ -41,7 +49,12 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
 
         @Override
         public Optional<String> accountId() {
-            return account.filter(any -> wanted.isOnTrail());
+            return account;
+        }
+
+        @Override
+        public boolean leavesTrail() {
+            return account.isPresent() && !wanted.isOnTrail();
         }
 
         @Override
@@ -90,8 +103,11 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
 
     /** Whether all wanted events of an account change it, so that its links lead to them. */
     boolean isOnTrail() {
-        return business.stream()
-                .allMatch(name -> name.equals(EventNames.TRANSFER_SUCCEEDED) || name.startsWith("account."));
+        return business.stream().allMatch(EventSelection::isOnTrail);
+    }
+
+    static boolean isOnTrail(String name) {
+        return name.equals(EventNames.TRANSFER_SUCCEEDED) || name.startsWith("account.");
     }
 
     /** The wanted business events of a logged one. */
@@ -104,6 +120,7 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
                 .orElseGet(() -> BusinessEvents.of(event.event(), event.moment(), state))
                 .stream()
                 .filter(one -> business.contains(one.name()))
+                .flatMap(one -> isOfUser ? BusinessEvents.forUser(one, accountId.orElse("")).stream() : Stream.of(one))
                 .toList();
     }
 

@@ -113,7 +113,7 @@ public final class EventTypes {
                 Optional.ofNullable(NUMBERS.get(one)).ifPresent(logged::add);
                 business.addAll(matches(one));
             }
-            return new EventSelection(logged, business);
+            return new EventSelection(logged, business, false);
         }
 
         private List<String> matches(String pattern) {

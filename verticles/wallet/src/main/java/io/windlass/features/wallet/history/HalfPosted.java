@@ -42,11 +42,12 @@ final class HalfPosted {
 
     private static final int STRETCHES_MAX = 2_000;
     private static final int SINGLES_MAX = 100_000;
-    private static final Answer TOO_FAR = new Unavailable(
+    static final Answer TOO_FAR = new Unavailable(
             Unavailable.Reason.OVERLOADED,
             "too much was under way between partitions at this moment, or for too long: ask for another one");
 
-    private final PrefixSum sum;
+    private final int tenant;
+    private final String prefix;
     private final List<Moment> cut;
     private final boolean hasChecksums;
     private final Map<List<Object>, PostedSide> singles = new HashMap<>();
@@ -57,13 +58,14 @@ final class HalfPosted {
     /** The oldest place that has been read in the log of the partition at {@code index}. */
     private record Frontier(int index, long next, long sinceNanos) {}
 
-    HalfPosted(PrefixSum sum, List<PrefixSum.Part> parts) {
-        this.sum = sum;
-        this.cut = parts.stream().map(PrefixSum.Part::moment).toList();
+    /** {@code areChecksumsWhole} if that holds for the {@link TransitChecksums} of every partition. */
+    HalfPosted(int tenant, String prefix, List<Moment> cut, boolean areChecksumsWhole) {
+        this.tenant = tenant;
+        this.prefix = prefix;
+        this.cut = cut;
         int generation = Lineage.generation(cut.get(0).partition());
-        this.hasChecksums = parts.stream()
-                .allMatch(part ->
-                        part.hasChecksums() && Lineage.generation(part.moment().partition()) == generation);
+        this.hasChecksums =
+                areChecksumsWhole && cut.stream().allMatch(one -> Lineage.generation(one.partition()) == generation);
     }
 
     /** The debits less the credits of all parties for which they differ. */
@@ -82,9 +84,7 @@ final class HalfPosted {
     }
 
     private Step<Wallets, Answer> read(int index, long last) {
-        return Plan.read(
-                        Route.at(index),
-                        new CrossingScan(sum.tenant(), sum.prefix(), cut.get(index), last, hasChecksums))
+        return Plan.read(Route.at(index), new CrossingScan(tenant, prefix, cut.get(index), last, hasChecksums))
                 .map(stretch -> {
                     stretches++;
                     stretch.transit().forEach((money, amount) -> transit.merge(money, amount, BigInteger::add));

@@ -6,6 +6,7 @@ import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.PlaceHold;
+import io.windlass.features.wallet.index.PaymentIndex;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Transfer;

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.PastBalances.PastBooks;
+import io.windlass.features.wallet.index.SortedAccounts;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -125,7 +126,11 @@ public record PrefixSum(
      */
     Plan<Wallets> plan() {
         return partitions -> Plan.readAll(partitions, this).then(parts -> {
-            HalfPosted search = new HalfPosted(this, parts);
+            HalfPosted search = new HalfPosted(
+                    tenant,
+                    prefix,
+                    parts.stream().map(Part::moment).toList(),
+                    parts.stream().allMatch(Part::hasChecksums));
             return partitions > 1
                     ? search.find()
                             .map(open -> valueDate.isEmpty()

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.csv.Row;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Document;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Any event for streams. Its rows are made on the partition's loop as those of a page are, but once for all streams.
@@ -31,7 +33,8 @@ final class PushedRows implements PushedEvent<Wallets> {
     private List<String> changed = List.of();
     private List<String> subjects = List.of();
 
-    private record NamedEventRow(String name, EventRow row) implements Row {
+    /** {@code ofUser} is the row as the user of its account sees it, if at all. */
+    private record NamedEventRow(String name, EventRow row, Optional<NamedEventRow> ofUser) implements Row {
         @Override
         public void write(Sink out, Function<Document, byte[]> json) {
             out.raw(json.apply(row.members()));
@@ -49,7 +52,7 @@ final class PushedRows implements PushedEvent<Wallets> {
     }
 
     @Override
-    public boolean completeFromCache() {
+    public boolean completeFromCache(Audience audience) {
         return !EventSelection.LOGGED.logged().contains(event.type());
     }
 
@@ -72,8 +75,10 @@ final class PushedRows implements PushedEvent<Wallets> {
         if (isBusiness) {
             subjects.forEach(id -> keep(id, BusinessEvents.of(event, id, moment(), state)));
         }
-        if (!subjects.isEmpty() || audience.follows(EventFilter.EVERYTHING)) {
-            own = EventData.of(event, moment(), state).map(told -> row(logged.name(), told.tenant(), told.data()));
+        if (audience.wantsLoggedEvents() && (!subjects.isEmpty() || audience.follows(EventFilter.EVERYTHING))) {
+            Supplier<Optional<EventData>> data = () -> EventData.of(event, moment(), state);
+            own = (audience.isPast() ? state.reversals().showing(data) : data.get())
+                    .map(told -> row(logged.name(), told.tenant(), told.data(), Optional.empty()));
         }
     }
 
@@ -81,12 +86,17 @@ final class PushedRows implements PushedEvent<Wallets> {
         businessBySubject.put(
                 subject,
                 events.stream()
-                        .map(one -> row(one.name(), Optional.of(one.tenant()), one.data()))
+                        .map(one ->
+                                row(one, BusinessEvents.forUser(one, subject).map(seen -> row(seen, Optional.empty()))))
                         .toList());
     }
 
-    private NamedEventRow row(String name, Optional<Integer> tenant, Document data) {
-        return new NamedEventRow(name, EventRow.of(name, tenant, moment(), data));
+    private NamedEventRow row(BusinessEvent told, Optional<NamedEventRow> ofUser) {
+        return row(told.name(), Optional.of(told.tenant()), told.data(), ofUser);
+    }
+
+    private NamedEventRow row(String name, Optional<Integer> tenant, Document data, Optional<NamedEventRow> ofUser) {
+        return new NamedEventRow(name, EventRow.of(name, tenant, moment(), data), ofUser);
     }
 
     @Override
@@ -107,7 +117,7 @@ final class PushedRows implements PushedEvent<Wallets> {
         }
         for (NamedEventRow one : businessBySubject.getOrDefault(wanted.subject(), List.of())) {
             if (wanted.takesBusiness(event.type(), one.name) && one.row.isFor(wanted.tenant())) {
-                rows.add(one);
+                (wanted.isOfUser() ? one.ofUser : Optional.of(one)).ifPresent(rows::add);
             }
         }
         return rows;

@@ -1,8 +1,12 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.csv.Row;
 import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.index.NameCache;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Reversal;
+import io.windlass.features.wallet.ledger.Reversals;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferNoted;
 import io.windlass.features.wallet.ledger.Transferred;
@@ -15,11 +19,12 @@ import io.windlass.kernel.query.PushedEvent;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * A transfer within one partition for streams, written from a template. It needs the partition only for names that
- * are not cached. The row shows the transfer as it was committed, before any reversal.
+ * are not cached. The template has no reversals, so a past transfer that has some is made as on a page.
  */
 final class PushedTransfer implements PushedEvent<Wallets> {
     private static final byte[][] HEAD =
@@ -48,6 +53,8 @@ final class PushedTransfer implements PushedEvent<Wallets> {
     private String from;
     private String to;
     private NameCache.Unit unit;
+    private Optional<Reversals.Names> reversalNames = Optional.empty();
+    private Optional<PushedRows> reversed = Optional.empty();
 
     /** Whether the template fits an event. */
     static boolean takes(LoggedEvents.Logged<Wallets> logged) {
@@ -96,12 +103,28 @@ final class PushedTransfer implements PushedEvent<Wallets> {
     }
 
     @Override
-    public boolean completeFromCache() {
+    public boolean hasTemplate() {
+        return true;
+    }
+
+    @Override
+    public boolean completeFromCache(Audience audience) {
         if (logged.event() instanceof Transferred plain) {
             from = names.id(moment().partition(), plain.from().handle());
             to = names.id(moment().partition(), plain.to().handle());
         }
-        return !from.isEmpty() && !to.isEmpty() && unit.number() == currency;
+        if (showsReversals(audience) && !from.isEmpty() && names.hasReversals) {
+            reversalNames = Optional.of(reversalNames());
+        }
+        return !from.isEmpty() && !to.isEmpty() && unit.number() == currency && !showsReversals(audience);
+    }
+
+    private static boolean showsReversals(Audience audience) {
+        return audience.isPast() && audience.wantsLoggedEvents();
+    }
+
+    private Reversals.Names reversalNames() {
+        return Reversals.Names.of(new Reversal.Id(Wallets.name(tenant, from), id.value()));
     }
 
     @Override
@@ -114,6 +137,13 @@ final class PushedTransfer implements PushedEvent<Wallets> {
         if (unit.number() != currency) {
             unit = names.loadUnit(currency, state);
         }
+        if (showsReversals(audience) && !state.reversals().areNone()) {
+            names.hasReversals = true;
+            if (state.reversals().has(reversalNames.orElseGet(this::reversalNames))) {
+                reversed = Optional.of(new PushedRows(logged));
+                reversed.get().complete(state, audience);
+            }
+        }
     }
 
     @Override
@@ -123,6 +153,9 @@ final class PushedTransfer implements PushedEvent<Wallets> {
 
     @Override
     public List<Row> rows(EventFilter<Wallets> filter) {
+        if (reversed.isPresent()) {
+            return reversed.get().rows(filter);
+        }
         StreamFilter wanted = (StreamFilter) filter;
         if (wanted.tenant() != tenant) {
             return List.of();

@@ -37,7 +37,8 @@ public record SplitSample(int partitions) implements Lookup<Wallets, Division.Tr
     @Override
     public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<Division.Traffic> found) {
         return new Finding.Traced<>(log -> {
-            IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
+            IntPredicate isSkipped =
+                    new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED), false).skipped();
             List<LoggedEvents.Logged<Wallets>> events = new ArrayList<>();
             long last = log.newest().sequence();
             long first = Math.max(log.ancestry().publishedAfter(), last - RECENT_EVENTS) + 1;

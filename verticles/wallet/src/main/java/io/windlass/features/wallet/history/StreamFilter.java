@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.index.NameCache;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
@@ -16,12 +17,14 @@ final class StreamFilter implements EventFilter<Wallets> {
     private final BitSet sources = new BitSet();
     private final Set<String> business;
     private final boolean isOnTrail;
+    private final boolean isOfUser;
 
     StreamFilter(int tenant, String subject, EventSelection wanted) {
         this.tenant = tenant;
         this.subject = subject;
         this.business = wanted.business();
         this.isOnTrail = wanted.isOnTrail();
+        this.isOfUser = wanted.isOfUser();
         wanted.logged().forEach(logged::set);
         wanted.sources().forEach(sources::set);
     }
@@ -40,6 +43,20 @@ final class StreamFilter implements EventFilter<Wallets> {
     public Function<LoggedEvents.Logged<Wallets>, PushedEvent<Wallets>> preparer(long cacheBytes) {
         NameCache names = new NameCache(cacheBytes);
         return event -> PushedTransfer.takes(event) ? new PushedTransfer(event, names) : new PushedRows(event);
+    }
+
+    @Override
+    public boolean hasLoggedEvents() {
+        return !logged.isEmpty();
+    }
+
+    @Override
+    public boolean reads(int type) {
+        return sources.get(type);
+    }
+
+    boolean isOfUser() {
+        return isOfUser;
     }
 
     int tenant() {

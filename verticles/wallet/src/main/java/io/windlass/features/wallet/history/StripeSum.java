@@ -79,7 +79,23 @@ public record StripeSum(
     }
 
     Described.Balance shown() {
-        return new Described.Balance(accountId, currency.code(), funds(), new Described.At(moment));
+        return shown(List.of());
+    }
+
+    /** The balances with some sides of movements posted early, or taken back. */
+    Described.Balance shown(List<GroupScan.Correction> corrections) {
+        PrefixSum.Totals sum = new PrefixSum.Totals(
+                1, sum(Balances::posted), sum(Balances::held), sum(Balances::incoming), sum(Balances::available));
+        for (GroupScan.Correction one : corrections) {
+            sum = one.isDebit() ? sum.debited(one.amount()) : sum.credited(one.amount());
+        }
+        Described.Funds funds = new Described.Funds(
+                currency.format(sum.posted()),
+                currency.format(sum.held()),
+                currency.format(sum.incoming()),
+                currency.format(sum.available()),
+                version());
+        return new Described.Balance(accountId, currency.code(), funds, new Described.At(moment));
     }
 
     @Override

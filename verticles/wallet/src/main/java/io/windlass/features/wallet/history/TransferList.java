@@ -69,7 +69,8 @@ public final class TransferList {
         Optional<Id128> id = asked.transactionId.map(text -> CommandId.of(text).value());
         Optional<String> reference = asked.reference;
         boolean isKeyed = id.isPresent() || reference.isPresent();
-        EventSelection wanted = new EventSelection(Set.of(), names(asked.status, account.isPresent() && !isKeyed));
+        EventSelection wanted =
+                new EventSelection(Set.of(), names(asked.status, account.isPresent() && !isKeyed), false);
         Transfers form = new Transfers(
                 wanted,
                 account,

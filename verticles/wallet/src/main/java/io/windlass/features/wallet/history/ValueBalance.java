@@ -75,7 +75,8 @@ public record ValueBalance(int tenant, List<String> accountIds, LocalDate day, P
                         .map(id -> all.get(id).shown())
                         .toList(),
                 accountIds.stream().filter(id -> !all.containsKey(id)).toList(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Override

@@ -65,7 +65,7 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
     /** Reads the log up to the sequence {@code end}. {@code rest} has the sums from there to {@code newest}. */
     private Function<Wallets, Finding<Wallets>> scan(
             LoggedEvents<Wallets> log, long end, List<RecentSums.Quarter> rest, Moment newest, Consumer<Part> own) {
-        IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
+        IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED), false).skipped();
         Map<Slot, Tally> plain = new HashMap<>();
         List<LoggedEvents.Logged<Wallets>> others = new ArrayList<>();
         long counted =

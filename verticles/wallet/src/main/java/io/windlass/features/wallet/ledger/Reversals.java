@@ -39,6 +39,13 @@ public final class Reversals {
     /** A sum with its index in its list. */
     public record Total(long index, Reversal sum) {}
 
+    /** The keys under which a transfer would have reversals. Any thread can make them. */
+    public record Names(Reversal.Id id, Id128 given, Id128 taken) {
+        public static Names of(Reversal.Id id) {
+            return new Names(id, name(false, id), name(true, id));
+        }
+    }
+
     /** The rules for transfers that another system owns. */
     public interface Owners {
         /** The most that may still go back by {@code transfer}. */
@@ -164,7 +171,18 @@ public final class Reversals {
         return forks.generation() == 0 ? received : sum(false, id).followedBy(received);
     }
 
-    /** Runs a question in which events show later reversals. Streams and exports cannot wait for files. */
+    /** Whether it is certain that no transfer has any. */
+    public boolean areNone() {
+        return given.count() == 0 && taken.count() == 0 && lists.isEmpty();
+    }
+
+    public boolean has(Names transfer) {
+        return given.contains(transfer.id)
+                || taken.contains(transfer.id)
+                || lists.size(transfer.given) + lists.size(transfer.taken) > 0;
+    }
+
+    /** Runs a question in which events show later reversals. A live stream and a sink show none. */
     public <T> T showing(Supplier<T> question) {
         isShown = true;
         try {

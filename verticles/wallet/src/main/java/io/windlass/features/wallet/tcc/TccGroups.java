@@ -34,6 +34,14 @@ public final class TccGroups {
                 : group(new OpenGroup.Id(source, id)).map(OpenGroup::begunAt).orElse(0L);
     }
 
+    /** The groups that are decided, and wait for their participants. Committed rows only. */
+    public List<OpenGroup> confirmed() {
+        return IntStream.range(0, (int) groups.count())
+                .mapToObj(groups::at)
+                .filter(OpenGroup::isConfirmed)
+                .toList();
+    }
+
     public boolean hasBegunAny() {
         return groups.count() > 0;
     }

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.history;
+package io.windlass.features.wallet.index;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
@@ -38,12 +38,12 @@ import java.util.stream.Stream;
 public final class PaymentIndex {
     private PaymentIndex() {}
 
-    static Id128 ofReference(int tenant, String reference) {
+    public static Id128 ofReference(int tenant, String reference) {
         return Hashes.sha256Of128(
                 new Sink(0).text("reference").u32(tenant).text(reference).toBytes());
     }
 
-    static Id128 ofId(int tenant, Id128 id) {
+    public static Id128 ofId(int tenant, Id128 id) {
         return Hashes.sha256Of128(new Sink(0).text("id").u32(tenant).u128(id).toBytes());
     }
 

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.history;
+package io.windlass.features.wallet.index;
 
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
