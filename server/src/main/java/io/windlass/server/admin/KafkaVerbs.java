@@ -94,7 +94,7 @@ public final class KafkaVerbs {
     @Command(
             name = "check",
             description = {
-                "Compares the settings, the first and last messages and the groups of both sides.",
+                "Compares the settings, all messages and the groups of both sides.",
                 "Exits with 0 only if it is safe to switch, and with 3 if they differ."
             })
     static final class Check extends OfMirror {

@@ -48,8 +48,9 @@ final class QueueMeters {
                 EXPIRED,
                 "windlass_queue_expired_messages",
                 "Messages that were deleted before a group had finished them");
-        gauge(DELAYED, "windlass_queue_delayed_messages", "Messages that wait for their deliver_at");
-        gauge(UNCONSUMED, "windlass_queue_unconsumed_messages", "Messages of a topic that no consumer group reads");
+        topicGauge(DELAYED, "windlass_queue_delayed_messages", "Messages that wait for their deliver_at");
+        topicGauge(
+                UNCONSUMED, "windlass_queue_unconsumed_messages", "Messages of a topic that no consumer group reads");
     }
 
     private void gauge(Kind kind, String name, String help) {
@@ -57,13 +58,17 @@ final class QueueMeters {
                 kind,
                 MultiGauge.builder(name)
                         .description(help)
-                        .tags(tags(kind, "", "", ""))
+                        .tags("tenant", "", "topic", "", "group", "")
                         .register(registry));
     }
 
-    private static Tags tags(Kind kind, String tenant, String topic, String group) {
-        Tags tags = Tags.of("tenant", tenant, "topic", topic);
-        return kind == DELAYED || kind == UNCONSUMED ? tags : tags.and("group", group);
+    private void topicGauge(Kind kind, String name, String help) {
+        gauges.put(
+                kind,
+                MultiGauge.builder(name)
+                        .description(help)
+                        .tags("tenant", "", "topic", "")
+                        .register(registry));
     }
 
     /** Any thread. */
@@ -106,8 +111,9 @@ final class QueueMeters {
     }
 
     private MultiGauge.Row<?> row(QueueFigure figure) {
+        Tags tags = Tags.of("tenant", Integer.toString(figure.tenant()), "topic", figure.topic());
         return MultiGauge.Row.of(
-                tags(figure.kind(), Integer.toString(figure.tenant()), figure.topic(), figure.group()),
+                figure.kind() == DELAYED || figure.kind() == UNCONSUMED ? tags : tags.and("group", figure.group()),
                 () -> figure.kind() == OLDEST
                         ? Math.max(0, timeNanos.getAsLong() - values.getOrDefault(figure, Long.MAX_VALUE))
                                 / 1_000_000_000

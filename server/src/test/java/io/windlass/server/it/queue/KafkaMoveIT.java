@@ -3,6 +3,7 @@ package io.windlass.server.it.queue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.Kafka;
@@ -10,10 +11,12 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -33,6 +36,8 @@ class KafkaMoveIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 1);
     private static final TopicPartition SCANS = new TopicPartition("scans", 0);
     private static final String LARGE = "x".repeat(2 << 20);
+
+    private static final long TIME = System.currentTimeMillis();
 
     @TempDir
     private Path directory;
@@ -61,6 +66,11 @@ class KafkaMoveIT {
             assertTrue(losses.contains("orders: retention.ms is -1 in Kafka and 1209600000"), losses);
             assertTrue(losses.contains("partition scans-0: its last message"), losses);
 
+            for (JsonNode topic : node.client().get("/v1/topics").json().path("topics")) {
+                node.client()
+                        .delete("/v1/topics/" + topic.path("topic").asText())
+                        .expect(200);
+            }
             VerbRun.of("kafka", "prepare", file).done();
             mirrorUntil(
                     recipe.replace("groups.exclude", "#"),
@@ -71,7 +81,7 @@ class KafkaMoveIT {
 
             mirrorUntil(recipe, () -> check(file).exit() == 0);
             assertEquals(
-                    "safe to switch: 2 topics and 2 groups agree\n",
+                    "safe to switch: 3 topics and 2 groups agree\n",
                     check(file).done().output());
             node.client().get("/v1/topics/orders").has("/config/retention.ms", "-1");
             node.client().get("/v1/groups/connect-sink").has("/partitions/0/lag", "0");
@@ -85,20 +95,45 @@ class KafkaMoveIT {
             assertTrue(
                     check(file).refused(3, "not safe").output().contains("billing: it would go on at another message"));
             VerbRun.of("kafka", "check", file, "--skip-groups", "bill.*").done();
-            node.client()
-                    .delete("/v1/topics/scans/messages?partition=0&before=1")
-                    .expect(200);
-            assertTrue(check(file).output().contains("scans-0: the copy lacks its oldest messages"));
+            assertFindsHoles(file);
         }
     }
 
+    /** Both sides get the same last message after one that only Kafka gets. */
+    private static void assertFindsHoles(String file) throws Exception {
+        Properties mirror = new Properties();
+        mirror.load(new StringReader(Files.readString(Path.of(file))));
+        for (String side : List.of("kafka", "windlass")) {
+            Map<String, Object> settings = Map.of("bootstrap.servers", mirror.get(side + ".bootstrap.servers"));
+            try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+                for (String topic : List.of("scans", "table")) {
+                    for (String key : side.equals("kafka") ? List.of("old", "lost", "last") : List.of("old", "last")) {
+                        producer.send(new ProducerRecord<>(topic, 0, TIME, key, "v"))
+                                .get();
+                    }
+                }
+            }
+        }
+        String holes = check(file).refused(3, "not safe").output();
+        assertTrue(holes.contains("scans-0: the copy lacks the message at offset 7"), holes);
+        assertTrue(holes.contains("table-0: the copy lacks the message at offset 4"), holes);
+    }
+
     private static void fill(Kafka kafka, Admin old) throws Exception {
-        NewTopic scans = new NewTopic("scans", 1, (short) 1).configs(Map.of("max.message.bytes", "4000000"));
-        old.createTopics(List.of(new NewTopic("orders", 2, (short) 1), scans))
+        NewTopic table = new NewTopic("table", 1, (short) 1).configs(Map.of("cleanup.policy", "compact"));
+        old.createTopics(List.of(new NewTopic("orders", 2, (short) 1), new NewTopic("scans", 1, (short) 1), table))
                 .all()
                 .get();
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", kafka.servers(), "max.request.size", 4_000_000, "transactional.id", "shop");
+        // The large message passes Kafka's limit only while it is compressed.
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                kafka.servers(),
+                "max.request.size",
+                4_000_000,
+                "compression.type",
+                "gzip",
+                "transactional.id",
+                "shop");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             for (int i = 0; i < 20; i++) {
@@ -107,6 +142,11 @@ class KafkaMoveIT {
                         .get();
                 if (i < 3) {
                     producer.send(new ProducerRecord<>(SCANS.topic(), i == 1 ? LARGE : "small " + i))
+                            .get();
+                }
+                if (i == 0) {
+                    producer.send(new ProducerRecord<>("table", "gone", "v")).get();
+                    producer.send(new ProducerRecord<String, String>("table", "gone", null))
                             .get();
                 }
                 // The last message that counts lies far before the end.

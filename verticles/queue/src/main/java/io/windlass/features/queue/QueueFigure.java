@@ -75,7 +75,10 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
             for (Sums sums : largest(rows, others, any -> true)) {
                 values.put(sums.figure(Kind.OPEN), sums.open);
                 values.put(sums.figure(Kind.DEAD), sums.dead);
-                values.put(sums.figure(Kind.EXPIRED), sums.expired);
+                // Kafka's consumers skip deleted messages on their own.
+                if (sums.isPolled) {
+                    values.put(sums.figure(Kind.EXPIRED), sums.expired);
+                }
                 // The mirror of a topic in Kafka does not know its end.
                 if (sums.topic.id().tenant() >= 0) {
                     values.put(sums.figure(Kind.LAG), sums.lag);

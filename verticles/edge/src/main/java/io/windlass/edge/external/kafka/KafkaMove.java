@@ -5,6 +5,8 @@ import static io.windlass.edge.external.kafka.KafkaClients.await;
 import io.windlass.edge.external.kafka.MoveSide.Message;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,15 +23,19 @@ import org.apache.kafka.clients.admin.ConsumerGroupListing;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** Prepares and checks a move from Kafka, whose messages MirrorMaker copies. It only reads from Kafka. */
 public final class KafkaMove {
-    /** The topics of brokers and of MirrorMaker itself. */
-    private static final Pattern INTERNAL =
-            Pattern.compile("__.*|mm2-.*\\.internal|.*\\.checkpoints\\.internal|heartbeats");
+    /** The topics of MirrorMaker itself. Those of the brokers are not listed. */
+    private static final Pattern INTERNAL = Pattern.compile("mm2-.*\\.internal|.*\\.checkpoints\\.internal");
+
+    private static final String AGAIN = "begin again as the manual says";
+
+    private static final String DELETED = "deleted";
 
     private final MoveSide source;
     private final MoveSide copy;
@@ -155,7 +161,7 @@ public final class KafkaMove {
                 fault(
                         "topic " + name,
                         "it has " + count + " partitions in Kafka and " + there + " in Windlass",
-                        there < count ? "run prepare" : "delete the copy, and begin again");
+                        there < count ? "run prepare" : AGAIN);
             }
             if (there > 0) {
                 MovedSettings.faults(settings.get(name), copied.get(name))
@@ -176,25 +182,58 @@ public final class KafkaMove {
     private Set<TopicPartition> compareMessages(List<TopicPartition> partitions) {
         Map<TopicPartition, Message> last = source.last(partitions);
         Map<TopicPartition, Message> lastCopied = copy.last(partitions);
-        Map<TopicPartition, Message> first = source.next(source.starts(partitions));
-        Map<TopicPartition, Message> firstCopied = copy.next(copy.starts(partitions));
         for (TopicPartition one : partitions) {
             if (last.containsKey(one) && !isSame(one, last, lastCopied)) {
                 fault(
                         "partition " + one,
                         "its last message is not the last of the copy",
                         "wait for MirrorMaker, and look for errors in its log");
-            } else if (first.containsKey(one)
-                    && firstCopied.containsKey(one)
-                    && !MovedSettings.isCompacted(settings.get(one.topic()))
-                    && !isSame(one, first, firstCopied)
-                    && (hasAppendTime(one)
-                            ? copy.starts(List.of(one)).get(one) > 0
-                            : firstCopied.get(one).timestamp() >= first.get(one).timestamp())) {
-                fault("partition " + one, "the copy lacks its oldest messages", "delete the copy, and begin again");
+            } else {
+                (MovedSettings.isCompacted(settings.get(one.topic())) ? lostKey(one) : lostMessage(one))
+                        .ifPresent(offset -> fault(
+                                "partition " + one,
+                                "the copy lacks the message at offset " + offset,
+                                "mend the error in MirrorMaker's log, and " + AGAIN));
             }
         }
         return lastCopied.keySet();
+    }
+
+    /** The first message that the copy lacks in its order. The copy may have older messages, and duplicates. */
+    private Optional<Long> lostMessage(TopicPartition one) {
+        Iterator<Message> copied = copy.all(one).map(Message::of).iterator();
+        return source.all(one)
+                .filter(record -> {
+                    Object wanted = content(one, Message.of(record));
+                    while (copied.hasNext()) {
+                        if (content(one, copied.next()).equals(wanted)) {
+                            return false;
+                        }
+                    }
+                    return true;
+                })
+                .map(ConsumerRecord::offset)
+                .findFirst();
+    }
+
+    /** The first message that is the latest of its key, and is not so in the copy. A tombstone may be absent. */
+    private Optional<Long> lostKey(TopicPartition one) {
+        Map<String, Object> copied = new HashMap<>();
+        copy.all(one).forEach(record -> copied.put(Message.digest(record.key()), state(one, record)));
+        Map<String, Long> lost = new HashMap<>();
+        source.all(one).forEach(record -> {
+            String key = Message.digest(record.key());
+            if (state(one, record).equals(copied.getOrDefault(key, DELETED))) {
+                lost.remove(key);
+            } else {
+                lost.put(key, record.offset());
+            }
+        });
+        return lost.values().stream().min(Long::compare);
+    }
+
+    private Object state(TopicPartition one, ConsumerRecord<byte[], byte[]> record) {
+        return record.value() == null ? DELETED : content(one, Message.of(record));
     }
 
     private void compareOffsets(String group, Set<TopicPartition> compared, Set<TopicPartition> filled) {
@@ -218,14 +257,14 @@ public final class KafkaMove {
 
     private boolean isSame(
             TopicPartition one, Map<TopicPartition, Message> original, Map<TopicPartition, Message> copied) {
-        Function<Message, Object> content = message -> hasAppendTime(one) ? message.digest() : message;
+        Function<Message, Object> content = message -> content(one, message);
         return Optional.ofNullable(original.get(one))
                 .map(content)
                 .equals(Optional.ofNullable(copied.get(one)).map(content));
     }
 
-    private boolean hasAppendTime(TopicPartition one) {
-        return MovedSettings.hasAppendTime(settings.get(one.topic()));
+    private Object content(TopicPartition one, Message message) {
+        return MovedSettings.hasAppendTime(settings.get(one.topic())) ? message.digest() : message;
     }
 
     private void fault(String subject, String problem, String remedy) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -51,7 +52,7 @@ final class MoveSide implements AutoCloseable {
                     record.timestamp(), parts.stream().map(Message::digest).collect(Collectors.joining(" ")));
         }
 
-        private static String digest(byte[] bytes) {
+        static String digest(byte[] bytes) {
             return bytes == null ? "null" : UUID.nameUUIDFromBytes(bytes).toString();
         }
     }
@@ -70,7 +71,7 @@ final class MoveSide implements AutoCloseable {
                 "auto.offset.reset",
                 "earliest",
                 "max.partition.fetch.bytes",
-                1 << 16,
+                1 << 18,
                 "fetch.max.wait.ms",
                 1));
         this.consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -147,6 +148,29 @@ final class MoveSide implements AutoCloseable {
     /** The message that a consumer would get next from each of these offsets, if there is one. */
     Map<TopicPartition, Message> next(Map<TopicPartition, Long> from) {
         return read(from, stableEnds(from.keySet()), /* stopsAtFirst= */ true);
+    }
+
+    /** The committed messages of a partition, read as they are needed. No other read may come between. */
+    Stream<ConsumerRecord<byte[], byte[]>> all(TopicPartition partition) {
+        List<TopicPartition> one = List.of(partition);
+        long end = stableEnds(one).get(partition);
+        consumer.assign(one);
+        consumer.seekToBeginning(one);
+        return Stream.iterate(poll(partition, end), some -> !some.isEmpty(), any -> poll(partition, end))
+                .flatMap(List::stream)
+                .filter(record -> record.offset() < end);
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> poll(TopicPartition partition, long end) {
+        long startNanos = System.nanoTime();
+        List<ConsumerRecord<byte[], byte[]>> found = List.of();
+        while (found.isEmpty() && consumer.position(partition) < end) {
+            if (System.nanoTime() - startNanos > PATIENCE.toNanos()) {
+                throw new KafkaException("the messages of " + partition + " cannot be read");
+            }
+            found = consumer.poll(Duration.ofMillis(50)).records(partition);
+        }
+        return found;
     }
 
     private Map<TopicPartition, Message> read(

@@ -15,11 +15,13 @@ final class MovedSettings {
     private static final String RETENTION_MILLIS = "retention.ms";
     private static final String RETENTION_BYTES = "retention.bytes";
     static final String TIMESTAMP_TYPE = "message.timestamp.type";
+    private static final String MESSAGE_BYTES = "max.message.bytes";
+    private static final int MESSAGE_BYTES_MAX = 16 << 20;
     private static final String POLICY = "cleanup.policy";
 
     /** A copy may have more of these, and no less. A negative value is no limit. */
-    private static final List<String> LIMITS = List.of(
-            RETENTION_MILLIS, RETENTION_BYTES, "max.message.bytes", "delete.retention.ms", "min.compaction.lag.ms");
+    private static final List<String> LIMITS =
+            List.of(RETENTION_MILLIS, RETENTION_BYTES, MESSAGE_BYTES, "delete.retention.ms", "min.compaction.lag.ms");
 
     private static final List<String> CHOICES = List.of(POLICY, TIMESTAMP_TYPE);
 
@@ -31,6 +33,8 @@ final class MovedSettings {
         Stream.of(LIMITS, CHOICES, List.of("max.compaction.lag.ms", "min.cleanable.dirty.ratio", "segment.ms"))
                 .flatMap(List::stream)
                 .forEach(name -> value(source, name).ifPresent(value -> values.put(name, value)));
+        // Kafka's limit counts compressed bytes, and MirrorMaker sends messages unpacked.
+        values.put(MESSAGE_BYTES, Integer.toString(MESSAGE_BYTES_MAX));
         return values;
     }
 
@@ -40,7 +44,10 @@ final class MovedSettings {
                 .filter(name ->
                         !name.startsWith("retention.") || words(source, POLICY).contains("delete"))
                 .filter(name -> LIMITS.contains(name)
-                        ? limit(copy, name) < limit(source, name)
+                        ? limit(copy, name)
+                                < Math.min(
+                                        limit(source, name),
+                                        name.equals(MESSAGE_BYTES) ? MESSAGE_BYTES_MAX : Long.MAX_VALUE)
                         : !words(copy, name).equals(words(source, name)))
                 .map(name -> name + " is " + value(source, name).orElse("not shown") + " in Kafka and "
                         + value(copy, name).orElse("not shown") + " in Windlass");

@@ -16,24 +16,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** The creation or change of a topic. It keeps what it does not name. */
 public record TopicChange(
         Topic.Id id, Mode mode, Optional<Integer> partitions, Optional<Integer> maxDeliveries, List<Edit> edits) {
     private static final int CHARS_MAX = 100;
 
-    /** Returns a copy that deletes no unknown setting, and names none that a node of {@code cluster} could fail on. */
+    /** Returns a copy that deletes no unknown setting. One that a node of {@code cluster} may not know is unknown. */
     public TopicChange in(SharedTable.Source cluster) {
-        Predicate<Edit> counts = edit -> TopicSetting.named(edit.name())
-                .map(known -> cluster.writes(6) || !TopicSetting.OF_KAFKA_4.contains(known))
-                .orElse(edit.operation() != TopicCatalog.Operation.DELETE);
-        return new TopicChange(
-                id,
-                mode,
-                partitions,
-                maxDeliveries,
-                edits.stream().filter(counts).toList());
+        List<Edit> kept = edits.stream()
+                .map(edit -> TopicSetting.named(edit.name())
+                                        .filter(TopicSetting.OF_KAFKA_4::contains)
+                                        .isPresent()
+                                && !cluster.writes(6)
+                        ? new Edit(edit.name() + " before format 6", edit.operation(), edit.value())
+                        : edit)
+                .filter(edit -> edit.operation() != TopicCatalog.Operation.DELETE
+                        || TopicSetting.named(edit.name()).isPresent())
+                .toList();
+        return new TopicChange(id, mode, partitions, maxDeliveries, kept);
     }
 
     /** The refusal that needs no rows. It comes first, and bounds the size of the command. */

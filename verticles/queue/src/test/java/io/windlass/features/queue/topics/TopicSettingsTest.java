@@ -244,6 +244,6 @@ class TopicSettingsTest {
 
         assertTrue(shop.put("new", "config", config).contains("\"config\":{\"remote.copy.lag.ms\":\"5\"}"));
         shop.live().requestFormat = 5;
-        assertTrue(shop.put("old", "config", config).endsWith("\"max_deliveries\":5}"));
+        assertTrue(shop.put("old", "config", config).contains("remote.copy.lag.ms before format 6"));
     }
 }
