@@ -97,7 +97,10 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             List<Moment> moments = parts.stream().map(Part::moment).toList();
             HalfPosted search =
                     new HalfPosted(tenant, "", moments, parts.stream().allMatch(Part::hasChecksums));
-            long takenNanos = parts.stream().mapToLong(Part::nextNanos).reduce(askedAtNanos, Math::min);
+            long takenNanos = parts.stream()
+                    .mapToLong(part -> Math.max(part.timeNanos, Math.min(part.nextNanos, askedAtNanos)))
+                    .min()
+                    .orElseThrow();
             return new UntoldSides(tenant, moments, search, takenNanos)
                     .find(partitions)
                     .then(

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.tcc.BranchEnded;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.Leg;
@@ -10,6 +11,7 @@ import io.windlass.features.wallet.tcc.Share;
 import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the shares of groups that are on the other side of a cut than their {@code transfer.succeeded}. That is the
@@ -43,9 +47,9 @@ record GroupScan(int tenant, List<Moment> cut, long fromNanos, long toNanos, Lis
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> found) {
-        List<OpenGroup> decided = open.isEmpty()
-                ? TccGroups.of(state).confirmed().stream().filter(this::isOwn).toList()
-                : List.of();
+        List<OpenGroup> groups = open.isEmpty() ? TccGroups.of(state).confirmed() : List.of();
+        Function<LoggedEvents<Wallets>, Stream<OpenGroup>> singles =
+                open.isEmpty() ? RunTransfers.decided(state) : log -> Stream.empty();
         long at = cut.stream()
                 .filter(one -> Lineage.descends(now.partition(), one.partition()))
                 .mapToLong(Moment::sequence)
@@ -72,6 +76,9 @@ record GroupScan(int tenant, List<Moment> cut, long fromNanos, long toNanos, Lis
                             }
                         });
             }
+            List<OpenGroup> decided = Stream.concat(groups.stream(), singles.apply(log))
+                    .filter(this::isOwn)
+                    .toList();
             decided.forEach(group -> correct(group, false, 1, corrections));
             long oldest = decided.stream()
                     .mapToLong(group -> postings(group).get(0).timeNanos())

@@ -73,6 +73,8 @@ class LookupCostTest {
         int dollar = wallet.at(1).decided().findCurrency("USD").orElseThrow().number();
         for (int i = from; i < to; i++) {
             wallet.at(1).submit(Transfer.of(CommandId.of("t" + i), 0, "bank", PAYER, 1, dollar));
+            // A query of balances looks for the ends of groups in the half minute after its cut.
+            wallet.pass(Duration.ofMillis(100));
             if ((i - from) % ((to - from) / SAMPLES) == 0) {
                 sample("s" + i);
             }
