@@ -227,6 +227,10 @@ public class HttpVerticleTest {
         Response response = client.get("/health/ready").read();
         assertProblem(503, "starting", response);
         assertEquals("1", response.header("retry-after"));
+        Response again = client.send("GET /health/ready HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n")
+                .read();
+        assertEquals(200, again.status());
+        assertEquals(": starting\nretry: 1000\n\n", again.body());
     }
 
     @Test
