@@ -40,8 +40,8 @@ http:
   stream:           # limits of each WebSocket at /v1/stream
     bytes: 69632    # maximum size of a WebSocket message
     requests: 256   # maximum requests in flight on a WebSocket
-    queue: 262144   # a client is disconnected if this many bytes stay unread for http.stream.seconds
-    seconds: 10     # the time for which http.stream.queue may stay full
+    queue: 262144   # the unread bytes at which a WebSocket gets no further messages
+    seconds: 10     # a client whose http.stream.queue is full is disconnected if it reads nothing for this time
 
 console:            # the maps of the console
   tiles: ""         # the public address from which browsers load streets, such as

@@ -4,8 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.windlass.edge.http.connection.Connections;
-import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.handler.BodyReservation;
+import io.windlass.edge.http.handler.EventSources;
 import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.PathTrie;
@@ -91,7 +91,7 @@ public final class HttpVerticle extends VerticleBase {
                 .requestHandler(request -> {
                     long startNanos = System.nanoTime();
                     connections.asked(request, startNanos);
-                    EventStream.mark(request);
+                    EventSources.mark(request);
                     router.serve(request, startNanos);
                 })
                 .invalidRequestHandler(router::refuseUnreadable)

@@ -90,13 +90,18 @@ final class EventSlice<S> {
             }
         }
         List<CompletableFuture<Boolean>> results = new ArrayList<>();
-        byTail.forEach((tail, own) -> results.add(tails.get(tail)
-                .withState(
-                        feature,
-                        rows -> RowNotFetchedException.readEach(own, event -> {
-                            event.complete(rows, audience);
-                            return event;
-                        }))));
+        byTail.forEach((tail, own) -> {
+            CompletableFuture<Boolean> done = new CompletableFuture<>();
+            results.add(done);
+            tails.get(tail)
+                    .withState(
+                            feature,
+                            rows -> RowNotFetchedException.readEach(own, event -> {
+                                event.complete(rows, audience);
+                                return event;
+                            }),
+                            done::complete);
+        });
         return results.stream()
                 .allMatch(done -> done.completeOnTimeout(false, WAIT_SECONDS, TimeUnit.SECONDS)
                         .join());

@@ -22,7 +22,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Runs the {@link Fanout} of a feature while it has open streams, and begins each {@link CatchUp}. Any thread. */
+/**
+ * Runs the {@link Fanout} of a feature while it has open streams, and begins each {@link LaggingStream}. Any thread.
+ */
 public final class StreamThread<S> implements PushedStream.Driver {
     /** Frames gather for this long, so that a busy partition wakes no thread and a socket gets few writes. */
     private static final long LINGER_NANOS = 8_000_000;
@@ -116,7 +118,7 @@ public final class StreamThread<S> implements PushedStream.Driver {
                 files.add(tail.fromFiles(writer, ends.getOrDefault(writer, Long.MAX_VALUE)));
             }
         }
-        long bytes = CatchUp.SLICE_BYTES + files.size() * CatchUp.FRAMES_BYTES;
+        long bytes = LaggingStream.SLICE_BYTES + files.size() * LaggingStream.FRAMES_BYTES;
         Optional<StreamCut> start = StreamCut.of(cut, files);
         if (!filter.subject().equals(EventFilter.EVERYTHING)
                 || generation > present
@@ -126,8 +128,9 @@ public final class StreamThread<S> implements PushedStream.Driver {
         }
         Predicate<StreamCut> isInRing = reached -> end.isEmpty() && generation == present && reached.reaches(starts());
         EventSlice<S> slice = new EventSlice<>(feature, files, filter::reads, preparer);
-        return Optional.of(new CatchUp<>(filter, slice, files.size(), readers, isInRing, () -> catchUps.release(bytes))
-                .begin(start.get(), receiver, buffers));
+        return Optional.of(
+                new LaggingStream<>(filter, slice, files.size(), readers, isInRing, () -> catchUps.release(bytes))
+                        .begin(start.get(), receiver, buffers));
     }
 
     /** The logged events after a cut. */

@@ -4,7 +4,7 @@
  * <pre>
  *   partition             off its loop                                   connection's loop
  *   ring  --frames--> EventSlice --> Fanout, for all that are live  --> PushedStream --> one write
- *   files --frames--> EventSlice --> CatchUp, for one that lags     --> PushedStream --> one write
+ *   files --frames--> EventSlice --> LaggingStream, for one that lags     --> PushedStream --> one write
  * </pre>
  *
  * <p>Each of them ends by giving the cut back, so no change misses or repeats an event. Pages begin a reader, cross

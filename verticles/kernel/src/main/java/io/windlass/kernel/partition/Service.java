@@ -14,7 +14,6 @@ import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.LoggedEvents;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -144,7 +143,7 @@ public interface Service extends Published {
                 Consumer<LoggedEvents.Logged<S>> reader);
 
         /** Gives {@code reader} the committed rows on the partition's loop, again if it lacks archived ones. */
-        <S> CompletableFuture<Boolean> withState(Feature<S> feature, Consumer<S> reader);
+        <S> void withState(Feature<S> feature, Consumer<S> reader, Consumer<Boolean> onEnd);
     }
 
     /** The newest committed frames of this node's replica, without gaps. Any thread. */

@@ -7,10 +7,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.internal.buffer.BufferInternal;
+import io.windlass.edge.http.handler.EventSources;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.LargeReply;
@@ -24,12 +24,9 @@ import java.util.function.Function;
  * Server-sent events (HTML Living Standard, section 9.2), with a heartbeat and an end at shutdown.
  */
 public final class EventStream implements PushConnection {
-    public static final String MEDIA_TYPE = "text/event-stream";
+    public static final String MEDIA_TYPE = EventSources.MEDIA_TYPE;
 
     public static final CharSequence LAST_ID = HttpHeaders.createOptimized("Last-Event-ID");
-
-    /** Tells nginx to pass each event on at once. It also marks a response that an {@code EventSource} waits for. */
-    private static final CharSequence BUFFERING = HttpHeaders.createOptimized("X-Accel-Buffering");
 
     private static final AttributeKey<EventStream> OPEN = AttributeKey.valueOf("windlass-events");
     private static final String DATA = "data: ";
@@ -52,26 +49,8 @@ public final class EventStream implements PushConnection {
                 .setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, MEDIA_TYPE)
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader(BUFFERING, "no");
+                .putHeader(EventSources.BUFFERING, "no");
     }
-
-    /** Marks the response of a request that asks for server-sent events. */
-    public static void mark(HttpServerRequest request) {
-        if (request.method().equals(HttpMethod.GET)
-                && request.headers().contains(HttpHeaders.ACCEPT, MEDIA_TYPE, true)) {
-            request.response().putHeader(BUFFERING, "no");
-        }
-    }
-
-    public static boolean isMarked(HttpServerResponse response) {
-        return response.headers().contains(BUFFERING);
-    }
-
-    /** A whole stream that tells a browser to come again. At any status but 200 it would give up. */
-    public static Buffer retry(long seconds, String reason) {
-        return Buffer.buffer(": " + reason + "\nretry: " + TimeUnit.SECONDS.toMillis(Math.max(1, seconds)) + END);
-    }
-
     /**
      * Appends an event with an id for each document, for a later {@link #write} to any number of
      * clients.

@@ -6,7 +6,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.access.Credentials;
-import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.Problem;
@@ -88,13 +87,13 @@ public final class Responder {
         if (problem.status() == UNAUTHORIZED) {
             response.headers().set(AUTHENTICATE, BEARER);
         }
-        if (problem.status() == UNAVAILABLE && EventStream.isMarked(response)) {
+        if (problem.status() == UNAVAILABLE && EventSources.isMarked(response)) {
             response.headers().set(HttpHeaders.CACHE_CONTROL, "no-store");
             send(
                     response,
                     200,
-                    EventStream.MEDIA_TYPE,
-                    EventStream.retry(
+                    EventSources.MEDIA_TYPE,
+                    EventSources.retry(
                             problem.retryAfterSeconds(), problem.kind().code()));
         } else {
             send(response, problem.status(), MediaTypes.PROBLEM, JsonWriter.write(problem));

@@ -14,5 +14,5 @@ public record StreamLimits(int requests, int messageBytes, int queueBytes, Durat
     private static final int KIB = 1_024;
 
     /** The default limits; a message fits a full request body plus its envelope. */
-    public static final StreamLimits USUAL = new StreamLimits(256, 68 * KIB, 256 * KIB, Duration.ofSeconds(30));
+    public static final StreamLimits USUAL = new StreamLimits(256, 68 * KIB, 256 * KIB, Duration.ofSeconds(10));
 }

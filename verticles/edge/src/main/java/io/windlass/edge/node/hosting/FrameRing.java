@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -130,18 +129,16 @@ public final class FrameRing implements Service.Tail {
     }
 
     @Override
-    public <S> CompletableFuture<Boolean> withState(Feature<S> feature, Consumer<S> receiver) {
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
+    public <S> void withState(Feature<S> feature, Consumer<S> receiver, Consumer<Boolean> onEnd) {
         visit(
                 here -> here.events()
                         .withRows(
                                 () -> {
                                     receiver.accept(here.committed(feature));
-                                    done.complete(true);
+                                    onEnd.accept(true);
                                 },
-                                () -> done.complete(false)),
-                () -> done.complete(false));
-        return done;
+                                () -> onEnd.accept(false)),
+                () -> onEnd.accept(false));
     }
 
     /**

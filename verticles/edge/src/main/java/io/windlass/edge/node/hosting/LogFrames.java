@@ -59,8 +59,8 @@ final class LogFrames implements Service.Frames {
     }
 
     @Override
-    public <S> CompletableFuture<Boolean> withState(Feature<S> feature, Consumer<S> reader) {
-        return ring.withState(feature, reader);
+    public <S> void withState(Feature<S> feature, Consumer<S> reader, Consumer<Boolean> onEnd) {
+        ring.withState(feature, reader, onEnd);
     }
 
     /** The sequences never go back, and skip none. */

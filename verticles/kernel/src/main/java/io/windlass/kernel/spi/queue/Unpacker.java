@@ -44,9 +44,7 @@ public interface Unpacker {
     MemoryPool memory();
 
     /** The same for readers that take a batch in parts: it keeps the newest batches in their decompressed form. */
-    default Unpacker caching() {
-        return this;
-    }
+    Unpacker caching();
 
     /** An unpacker for batches without compression. */
     record Plain(MemoryPool memory) implements Unpacker {
@@ -63,6 +61,11 @@ public interface Unpacker {
         @Override
         public long bufferBytes(int codec, ByteBuffer packed) {
             return 0;
+        }
+
+        @Override
+        public Unpacker caching() {
+            return this;
         }
     }
 }

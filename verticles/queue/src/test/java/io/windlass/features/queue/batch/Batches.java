@@ -36,6 +36,11 @@ public final class Batches {
 
     private record Gzip(MemoryPool memory, boolean hasRoom) implements Unpacker {
         @Override
+        public Unpacker caching() {
+            return this;
+        }
+
+        @Override
         public InputStream open(int codec, ByteBuffer packed) throws IOException {
             return new GZIPInputStream(new ByteArrayInputStream(Bytes.array(packed)));
         }

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
  * Fills one stream of everything from the files, in short steps on a pool of threads. It gives the cut back when the
  * ring has the rest, and at the end of an export, a split, a gap or a failure.
  */
-final class CatchUp<S> implements PushedStream.Driver, PushedEvent.Audience {
+final class LaggingStream<S> implements PushedStream.Driver, PushedEvent.Audience {
     /** Each slice may wait for a turn of the partitions' loops, so a short one would leave the thread idle. */
     private static final int SLICE_EVENTS = 4_096;
 
@@ -36,7 +36,7 @@ final class CatchUp<S> implements PushedStream.Driver, PushedEvent.Audience {
     private int next;
     private boolean hasEnded;
 
-    CatchUp(
+    LaggingStream(
             EventFilter<S> filter,
             EventSlice<S> slice,
             int partitions,
