@@ -41,7 +41,7 @@ http:
     bytes: 69632    # maximum size of a WebSocket message
     requests: 256   # maximum requests in flight on a WebSocket
     queue: 262144   # the unread bytes at which a WebSocket gets no further messages
-    seconds: 10     # a client whose http.stream.queue is full is disconnected if it reads nothing for this time
+    seconds: 10     # a client whose http.stream.queue is full is disconnected if it reads nothing for this time; a subscriber gets 8 times as long
 
 console:            # the maps of the console
   tiles: ""         # the public address from which browsers load streets, such as

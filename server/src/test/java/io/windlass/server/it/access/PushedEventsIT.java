@@ -132,6 +132,30 @@ class PushedEventsIT {
     }
 
     @Test
+    void theBalancesOfEveryNodeHaveAllThatWasAcknowledgedAndSumToZero() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(data, 3, "peers.replicas=2", "groups.money.partitions=3")) {
+            open(nodes.client(1));
+            String accounts = NoReplicaIT.json("{'accounts':['ann','bob','cy','dee']}");
+            for (int i = 1; i <= 60; i++) {
+                String legs = "'legs':[{" + leg("ann", "bob", "1") + "},{" + leg("cy", "dee", "1") + "}]";
+                post(nodes.client(1 + i % 3), "/v1/transfers/group", legs).expect(200);
+                nodes.client(1 + i / 3 % 3)
+                        .plain()
+                        .post("/v1/balances/query", accounts)
+                        .expect(200)
+                        .has("/balances/0/posted", -i + ".00")
+                        .has("/balances/1/posted", i + ".00")
+                        .has("/balances/2/posted", -i + ".00")
+                        .has("/balances/3/posted", i + ".00")
+                        .has("/estimated", "");
+            }
+            nodes.client(1)
+                    .post("/v1/balances/query?consistency=eventual", accounts)
+                    .has("/estimated", "true");
+        }
+    }
+
+    @Test
     void aNodeWithoutAReplicaStreamsTooAndWaitsWhileThePartitionIsUnavailable() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(data, 3, "peers.replicas=1", "groups.money.partitions=1")) {
             List<OpenEvents> streams = Stream.of(1, 2, 3)

@@ -19,6 +19,8 @@ import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.harness.Splits;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +110,8 @@ class ResumedStreamsIT {
         try (Nginx proxy = new Nginx(place.resolve("nginx"), port);
                 Browser browser = new Browser(place.resolve("profile"))) {
             browser.visit(proxy.address().resolve("/health/live"), "true");
-            browser.evaluate("const node = '%s', token = '%s', accounts = ['ann'];".formatted(proxy.address(), token)
+            browser.evaluate("const node = '%s', newToken = () => '%s', accounts = ['ann'];"
+                            .formatted(proxy.address(), token)
                     + "const headers = {'Content-Type': 'application/json', Authorization: 'Bearer %s'};".formatted(key)
                     + "void (async () => { " + scripts.replace("succeeded'", "succeeded&account_id=ann'")
                     + " window.model = balances; })()");
@@ -207,6 +210,12 @@ class ResumedStreamsIT {
         assertTrue(all.contains("suspected") && all.contains("\"others\""), all);
         assertTrue(own.contains("account.frozen") && own.contains("\"own\""), own);
         assertFalse(own.contains("suspected") || own.contains("\"others\""), own);
+        String forPath = "/v1/tokens?path=" + URLEncoder.encode(events, StandardCharsets.UTF_8);
+        assertEquals(
+                own,
+                http.withKey(http.post(forPath, "").expect(201).at("/token"))
+                        .get(events)
+                        .body());
 
         OpenSocket socket = new OpenSocket(ann, "/v1/stream");
         socket.ask(

@@ -43,6 +43,11 @@ public non-sealed interface Plan<S> extends Verb.Asking<S> {
     @Override
     Step<S, Answer> begin(int partitions);
 
+    /** Whether it reads the newest rows in a group of {@code partitions}, whatever the client has chosen. */
+    default boolean isStrong(int partitions) {
+        return false;
+    }
+
     /** Steps that end with a result of the type {@code T}, or with a refusal. */
     sealed interface Step<S, T> {
         /** Continues with the result, or with the refusal. */

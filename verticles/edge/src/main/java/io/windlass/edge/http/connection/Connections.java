@@ -103,7 +103,9 @@ public final class Connections {
 
     /** Keeps the kernel from taking megabytes that a client has yet to read. Other transports than epoll ignore it. */
     public static void limitUnsent(Channel channel) {
-        channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
+        if (channel.isOpen()) {
+            channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
+        }
     }
 
     public void opened(HttpConnection connection) {

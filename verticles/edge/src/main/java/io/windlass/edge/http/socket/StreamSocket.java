@@ -21,6 +21,9 @@ final class StreamSocket implements Subscriptions.Outlet {
     private static final long NO_TIMER = -1;
     private static final int LOOKS = 10;
 
+    /** TCP shows the progress of a slow subscriber only in large steps, so it gets so many times the patience. */
+    private static final int SUBSCRIBER_FACTOR = 8;
+
     /** Beyond this many requests of all its sockets, a turn of the event loop would take longer than clients wait. */
     private static final int ALL_MAX = 8_192;
 
@@ -138,7 +141,7 @@ final class StreamSocket implements Subscriptions.Outlet {
     }
 
     private void closeIfStalled() {
-        if (socket.stalledNanos(System.nanoTime()) >= limits.slow().toNanos()) {
+        if (socket.stalledNanos(System.nanoTime()) >= limits.slow().toNanos() * (isPaused ? 1 : SUBSCRIBER_FACTOR)) {
             socket.abort(TextSocket.CloseCode.POLICY, "slow-reader");
         }
     }

@@ -42,7 +42,7 @@ final class PlanRun<S> {
 
     private final Feature<S> feature;
     private final Submissions submissions;
-    private final Freshness freshness;
+    private Freshness freshness;
     private final BooleanSupplier hasLeft;
     private final ReplyWay<Reply> onReply;
     private final HostedGroup group;
@@ -84,6 +84,7 @@ final class PlanRun<S> {
     }
 
     void start(Plan<S> plan) {
+        freshness = plan.isStrong(partitions.size()) ? Freshness.NEWEST : freshness;
         onReply.attempt(() -> run(plan.begin(partitions.size())));
     }
 

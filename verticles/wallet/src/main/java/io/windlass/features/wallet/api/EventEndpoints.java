@@ -131,7 +131,9 @@ final class EventEndpoints {
                 request.tenant(),
                 new EventCursor(from, Optional.empty()).unless(asked.cursor),
                 asked.limit,
-                wanted.ofUser(caller.user().isPresent()).form(asked.accountId)));
+                wanted.ofUser(caller.user().isPresent()
+                                || (caller.kind() == Principal.Kind.TOKEN && asked.accountId.isPresent()))
+                        .form(asked.accountId)));
     }
 
     private static Read<EventPage> journal(JournalRequest asked, Request request) {

@@ -11,6 +11,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -36,8 +37,11 @@ import java.util.stream.Collectors;
 
 /** Reads the balances of many accounts at one cut through all partitions; without one, the newest. The
  * events after that cut lead from them to the present balances, see {@link UntoldSides}.
+ *
+ * @param isCorrected false if the client accepts stale rows, or a node may not know the questions for that
  */
-public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut, long askedAtNanos)
+public record BalancesQuery(
+        int tenant, List<String> accountIds, Optional<PastCut> cut, long askedAtNanos, boolean isCorrected)
         implements Plan<Wallets> {
     static final int ACCOUNTS_MAX = 1_000;
 
@@ -88,10 +92,16 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             Optional<Boolean> estimated)
             implements RecordDocument {}
 
+    /** The replicas on one node lag independently, so one may have a posting whose decision another lacks. */
+    @Override
+    public boolean isStrong(int partitions) {
+        return isCorrected && partitions > 1;
+    }
+
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
         return Plan.readAll(partitions, new Look(tenant, accountIds, cut)).then(parts -> {
-            if (partitions == 1 || parts.size() < partitions || parts.stream().anyMatch(part -> part.timeNanos == 0)) {
+            if (partitions == 1 || parts.size() < partitions || !isCorrected) {
                 return Plan.done(answer(parts, Optional.empty(), partitions == 1));
             }
             List<Moment> moments = parts.stream().map(Part::moment).toList();
@@ -253,7 +263,12 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             return EventCut.read(PastCut.CUT, cut.orElse(List.of()))
                     .then(named -> PastCut.of(request, named, atTimeNanos))
                     .then(past -> valueDate.isEmpty()
-                            ? Read.good(new BalancesQuery(tenant, accounts, past, request.timeNanos()))
+                            ? Read.good(new BalancesQuery(
+                                    tenant,
+                                    accounts,
+                                    past,
+                                    request.timeNanos(),
+                                    request.writes(6) && !Freshness.of(request).equals(Freshness.ANY)))
                             : Read.good(new ValueBalance(tenant, accounts, valueDate.get(), past.orElse(PastCut.NEWEST))
                                     .plan(Answer::done)));
         }
