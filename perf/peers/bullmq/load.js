@@ -17,7 +17,8 @@ import { Pool } from 'undici';
  * @property {(name: string, shape: Shape, finished: (jobs: number) => void) => Promise<JobQueue>} open
  */
 
-const [address, nodePid, redisPort, redisPid, rounds, warmupSeconds, turnSeconds] = process.argv.slice(2);
+const [address, nodePid, redisPort, redisPid, rounds, warmupSeconds, turnSeconds, library] = process.argv.slice(2);
+const windlass = new (await import(library)).Windlass({ url: `http://${address}` });
 const PAYLOAD = 'x'.repeat(100);
 const MICROS_PER_TICK = 10_000;
 const pool = new Pool(`http://${address}`);
@@ -56,6 +57,14 @@ async function openTopic(name, { workers, batch }, finished) {
       return Promise.all(working);
     },
   };
+}
+
+/** @type {Server['open']} */
+async function openLibrary(name, { workers }, finished) {
+  await windlass.putTopic({ topic: name });
+  // The acknowledgement is still to come, but the job keeps its slot until then.
+  const worker = windlass.work({ group: name, topics: [name], concurrency: workers }, () => finished(1));
+  return { send: () => windlass.send(name, { value: PAYLOAD }), close: () => worker.stop() };
 }
 
 /** @type {Server['open']} */
@@ -107,6 +116,35 @@ async function turn(key, server, shape) {
   return `${key}_per_s=${rate.toFixed(0)}\n${key}_cpu_us=${cost.toFixed(1)}`;
 }
 
+/**
+ * Runs a turn of single transfers, and returns its lines.
+ * @param {string} key
+ * @param {number} callers
+ * @param {(transfer: object) => Promise<unknown>} pay
+ */
+async function transfers(key, callers, pay) {
+  let paid = 0;
+  const began = performance.now();
+  await Promise.all(Array.from({ length: callers }, async () => {
+    for (; performance.now() < began + 1000 * Number(turnSeconds); paid++) {
+      await pay({ from_account: 'bank', to_account: 'shop', amount: '0.01', currency: 'USD' });
+    }
+  }));
+  const micros = 1000 * (performance.now() - began);
+  return `${key}_per_s=${(1e6 * paid / micros).toFixed(0)}\n${key}_us=${(callers * micros / paid).toFixed(0)}`;
+}
+
+/** @param {object} transfer */
+const withId = (transfer) => ({ ...transfer, transaction_id: crypto.randomUUID() });
+
+/** @param {object} transfer */
+async function payByFetch(transfer) {
+  const [headers, body] = [{ 'content-type': 'application/json' }, JSON.stringify(withId(transfer))];
+  const response = await fetch(`http://${address}/v1/transfers`, { method: 'POST', headers, body });
+  const answer = await response.json();
+  if (!response.ok) throw new Error(JSON.stringify(answer));
+}
+
 async function round() {
   const node = { pid: nodePid, open: openTopic };
   const bull = { pid: redisPid, open: openBullQueue };
@@ -114,14 +152,21 @@ async function round() {
   const batches = { producers: 8, workers: 4, batch: 50 };
   return [
     await turn('single', node, single),
+    await turn('library', { pid: nodePid, open: openLibrary }, single),
     await turn('bullmq_single', bull, single),
     await turn('batches', node, batches),
     await turn('bullmq_batches', bull, batches),
     await turn('waiting_2', node, { producers: 1, workers: 2, batch: 1 }),
     await turn('waiting_100', node, { producers: 1, workers: 100, batch: 1 }),
+    await transfers('merged', 256, (transfer) => windlass.transfer(transfer)),
+    await transfers('unmerged', 256, (transfer) => call('POST', '/v1/transfers', withId(transfer))),
+    await transfers('lone', 1, (transfer) => windlass.transfer(transfer)),
+    await transfers('fetched', 1, payByFetch),
   ].join('\n');
 }
 
+await windlass.putAccount({ account_id: 'bank', currency: 'USD', kind: 'external' });
+await windlass.putAccount({ account_id: 'shop', currency: 'USD' });
 while (performance.now() < 1000 * Number(warmupSeconds)) await round();
 for (let number = 1; number <= Number(rounds); number++) console.log(`round=${number}\n${await round()}`);
 await pool.close();

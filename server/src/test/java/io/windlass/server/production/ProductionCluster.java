@@ -141,6 +141,10 @@ public final class ProductionCluster implements AutoCloseable {
         assertEquals(0, old.terminate(), old::stderr);
     }
 
+    public void kill(int node) {
+        running.get(node).kill();
+    }
+
     /** Starts a node, and does not wait for it. */
     public RunningServer begin(int node, UnaryOperator<Launch> change) throws IOException {
         running.put(node, change.apply(launches.get(node - 1)).start());

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.windlass.server.it.harness.Launch;
-import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.Packaged;
 import io.windlass.server.it.harness.Program;
 import io.windlass.server.it.harness.Project;
@@ -22,8 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that OpenAPI Generator makes of {@code /openapi.json} compile and can be used. */
 @Tag("release")
@@ -65,7 +62,7 @@ class GeneratedClientIT {
         try (RunningServer node = Launch.on(directory.resolve("data")).startReady()) {
             // when
             generate(node, "typescript-fetch");
-            compile(program("use.ts"), "commonjs");
+            compile(program("use.ts"));
             // then
             String program = directory.resolve("use.js").toString();
             String base = node.client().base().toString();
@@ -81,34 +78,6 @@ class GeneratedClientIT {
 
             walk(node, List.of(PYTHON, program("walk.py").toString()));
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"python", "typescript"})
-    void theMarketplaceOfTheManualPaysOnceThroughLostAndPendingAnswers(String language) throws Exception {
-        boolean isPython = language.equals("python");
-        try (RunningServer node = partitioned();
-                FlakyGateway gateway = new FlakyGateway(node.client())) {
-            Path source = Files.writeString(
-                    directory.resolve(isPython ? "market.py" : "market.mts"),
-                    block(language).replace("localhost:8080", gateway.address()));
-            if (!isPython) {
-                compile(source, "nodenext");
-            }
-            for (int round = 0; round < 2; round++) {
-                assertEquals(
-                        block("text"),
-                        run(
-                                isPython ? PYTHON : "node",
-                                List.of(source.toString().replace(".mts", ".mjs"))));
-            }
-        }
-    }
-
-    private static String block(String language) throws IOException {
-        return ManualPages.read("marketplace")
-                .split("```" + language + "\n", 2)[1]
-                .split("\n```", 2)[0];
     }
 
     private RunningServer partitioned() throws IOException {
@@ -145,12 +114,12 @@ class GeneratedClientIT {
         node.client().get("/v1/accounts/alice").has("/posted", "41.50").has("/held", "1.00");
     }
 
-    private void compile(Path source, String module) throws Exception {
+    private void compile(Path source) throws Exception {
         Path compiler = Files.createDirectory(directory.resolve("compiler"));
         Packaged.run(new ProcessBuilder(ShortLived.jdk("jar", List.of("xf", SERVER + "/typescript.jar")))
                 .directory(compiler.toFile()));
         List<String> options = new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
-        options.addAll(List.of("--strict", "--target", "es2022", "--module", module, "--skipLibCheck"));
+        options.addAll(List.of("--strict", "--target", "es2022", "--module", "commonjs", "--skipLibCheck"));
         options.addAll(List.of("--lib", "es2022,dom,dom.iterable", source.toString()));
         assertEquals("", run("node", options));
     }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,22 @@ class PaysOnceIT {
         assertEquals(
                 "source-not-found",
                 node.transfer("m-6", "nobody", "ann", fee, "USD").reason());
+    }
+
+    @Test
+    void theClientDividesAnAmountWithAReferenceAndAValueDate() {
+        List.of("s:1", "s:2").forEach(id -> node.openAccount(id, "USD", "customer", false));
+        Memo memo = new Memo("sale").withReference("order-9").withValueDate(LocalDate.of(2026, 1, 2));
+        List<Leg> legs = List.of(
+                Leg.rest("bank", "s:1", "USD").share(true),
+                Leg.percent("bank", "s:2", new BigDecimal("2.5"), "USD").share(true),
+                Leg.percent("bank", "s:2", BigDecimal.TEN, "USD").share(false));
+
+        assertTrue(node.group("sale", new BigDecimal("40"), legs, memo).succeeded());
+
+        assertEquals(new BigDecimal("39.00"), node.balance("s:1").posted());
+        assertEquals(new BigDecimal("5.00"), node.balance("s:2").posted());
+        http.get("/v1/transfers?reference=order-9").has("/transfers/0/value_date", "2026-01-02");
     }
 
     @Test

@@ -18,6 +18,17 @@ public final class Leg {
                 JsonObject.of("from_account", from, "to_account", to, "amount", text(amount), "currency", currency));
     }
 
+    /** Moves a percentage, such as 2.9, of the amount of its group. */
+    public static Leg percent(String from, String to, BigDecimal percent, String currency) {
+        return new Leg(
+                JsonObject.of("from_account", from, "to_account", to, "percent", text(percent), "currency", currency));
+    }
+
+    /** Moves what the other shares leave of the amount of its group. */
+    public static Leg rest(String from, String to, String currency) {
+        return new Leg(JsonObject.of("from_account", from, "to_account", to, "rest", true, "currency", currency));
+    }
+
     /** Places a hold; a {@code lifetime} of zero never ends. */
     public static Leg hold(
             String holdId, String from, String to, BigDecimal amount, String currency, Duration lifetime) {
@@ -46,6 +57,11 @@ public final class Leg {
     /** Returns a copy with a description and metadata of its own. */
     public Leg with(Memo memo) {
         return new Leg(memo.addTo(json()));
+    }
+
+    /** Returns a copy that is a share of the amount of its group, or that comes on top. */
+    public Leg share(boolean isShare) {
+        return new Leg(json().put("share", isShare));
     }
 
     /** Drops the zeros that arithmetic appends, and never rounds. */

@@ -209,8 +209,17 @@ public final class Windlass implements AutoCloseable {
 
     /** The same with a description and metadata. */
     public WalletResult group(String id, List<Leg> legs, Memo memo) {
+        return decide(GROUP, groupOf(id, legs, memo));
+    }
+
+    /** The same for legs that divide an amount. */
+    public WalletResult group(String id, BigDecimal amount, List<Leg> legs, Memo memo) {
+        return decide(GROUP, groupOf(id, legs, memo).put("amount", Leg.text(amount)));
+    }
+
+    private static JsonObject groupOf(String id, List<Leg> legs, Memo memo) {
         JsonArray all = new JsonArray(legs.stream().map(Leg::json).toList());
-        return decide(GROUP, memo.addTo(JsonObject.of("transaction_id", id, "legs", all)));
+        return memo.addTo(JsonObject.of("transaction_id", id, "legs", all));
     }
 
     /**
