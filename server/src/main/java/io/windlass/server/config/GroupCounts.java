@@ -47,6 +47,9 @@ public final class GroupCounts {
     /** The fourth line of a new file, which the first four releases did not write. */
     private static final String FORMAT_5 = "# begun after 0.4.0\n";
 
+    /** The fifth line of a new file, which the first five releases did not write. */
+    private static final String FORMAT_6 = "# begun after 0.5.0\n";
+
     /** Followed by the format in which the node has run alone, which its log does not tell. */
     private static final String ALONE = "# ran alone in format ";
 
@@ -145,10 +148,10 @@ public final class GroupCounts {
         return !text.isEmpty() && !text.contains(NAMES);
     }
 
-    /** Whether a version began this data directory that started with both a Redis and a retention of {@code live}. */
-    boolean isBeforeFormat5() throws IOException {
+    /** Whether a version began this data directory that kept all events of {@code live} for a Redis. */
+    boolean isBeforeFormat6() throws IOException {
         String text = text(disk);
-        return !text.isEmpty() && !text.contains(FORMAT_5);
+        return !text.isEmpty() && !text.contains(FORMAT_6);
     }
 
     /** Permanently stores how the data came to this version. */
@@ -195,7 +198,7 @@ public final class GroupCounts {
 
     private String textOrHead() throws IOException {
         String text = text(disk);
-        return text.isEmpty() ? RETENTION + OWNER + NAMES + FORMAT_5 : text;
+        return text.isEmpty() ? RETENTION + OWNER + NAMES + FORMAT_5 + FORMAT_6 : text;
     }
 
     /** Whether {@code windlass restore --drill} has filled this data directory. */

@@ -3,11 +3,8 @@ package io.windlass.server.config;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
-import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The fate of old events. Where a setting is {@code auto}, data that an earlier version began stays
@@ -18,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * @param scrubNanos the time between two checks of all sealed segments
  */
 record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
-    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
+
     private static final long NEVER = Limits.State.FOR_EVER;
     private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
     private static final String AUTO = "auto";
@@ -30,18 +27,13 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
 
     static LogRetention of(Settings settings, GroupCounts data) throws IOException {
         boolean isInherited = data.isInherited();
-        boolean hasRedis = !settings.isDefault(Setting.REDIS_SERVER);
+        // Up to 0.5.0, a Redis made the node keep all events.
+        boolean keptAllForRedis = !settings.isDefault(Setting.REDIS_SERVER) && data.isBeforeFormat6();
         long live = switch (settings.text(Setting.GROUPS_LIVE_DAYS)) {
-            case AUTO -> isInherited || hasRedis ? 0 : LIVE_DAYS;
+            case AUTO -> isInherited || keptAllForRedis ? 0 : LIVE_DAYS;
             default -> settings.number(Setting.GROUPS_LIVE_DAYS, 0, NUMBER_MAX);
         };
-        if (live > 0 && hasRedis) {
-            if (!data.isBeforeFormat5()) {
-                throw new SettingsException(
-                        "groups.live.days must be 0 or auto, because an empty redis.server is filled from all events");
-            }
-            LOG.warn("groups.live.days is ignored, because an empty redis.server is filled from all events");
-        }
+
         long archive = switch (settings.text(Setting.LOG_ARCHIVE_DAYS)) {
             case AUTO -> isInherited ? NEVER : ARCHIVE_DAYS * DAY_NANOS;
             case "never" -> NEVER;
@@ -49,7 +41,7 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
         };
         int scrub = settings.number(Setting.LOG_SCRUB_HOURS, 0, NUMBER_MAX);
         return new LogRetention(
-                live == 0 || hasRedis ? NEVER : live * DAY_NANOS,
+                live == 0 ? NEVER : live * DAY_NANOS,
                 archive,
                 scrub == 0 ? NEVER : Duration.ofHours(scrub).toNanos());
     }

@@ -33,6 +33,7 @@ class GroupsTest {
                     # tenant 0 owns the node
                     # certificates name their nodes
                     # begun after 0.4.0
+                    # begun after 0.5.0
                     money=1
                     # ran alone in format 6
                     """, Files.readString(directory.resolve("groups")));

@@ -1,17 +1,14 @@
 package io.windlass.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
-import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -42,27 +39,25 @@ class LogRetentionTest {
     }
 
     @Test
-    void aRetentionThatARedisWouldOverrideIsRefused() throws IOException {
-        String redis = "redis://127.0.0.1:6379";
+    void aRedisChangesNoRetentionOfNewData() throws IOException {
+        counts.found(new PartitionGroup(GroupKind.MONEY, 1));
 
-        assertThrows(
-                SettingsException.class,
-                () -> retention(Map.of(Setting.REDIS_SERVER, redis, Setting.GROUPS_LIVE_DAYS, "3")));
-        for (String days : List.of("0", "auto")) {
-            assertEquals(
-                    Limits.State.FOR_EVER,
-                    retention(Map.of(Setting.REDIS_SERVER, redis, Setting.GROUPS_LIVE_DAYS, days))
-                            .liveNanos());
-        }
+        assertEquals(Duration.ofDays(30).toNanos(), liveNanosBesideRedis("auto"));
+        assertEquals(Duration.ofDays(3).toNanos(), liveNanosBesideRedis("3"));
     }
 
     @Test
-    void anUpgradedNodeStartsWithBothSettings() throws IOException {
-        disk.replace("groups", "# retention by default\nmoney=1\n".getBytes(StandardCharsets.UTF_8));
-        Map<Setting, String> both =
-                Map.of(Setting.REDIS_SERVER, "redis://127.0.0.1:6379", Setting.GROUPS_LIVE_DAYS, "3");
+    void eventsThatWereKeptForARedisStayUntilASettingSaysOtherwise() throws IOException {
+        disk.replace(
+                "groups", "# retention by default\n# begun after 0.4.0\nmoney=1\n".getBytes(StandardCharsets.UTF_8));
 
-        assertEquals(Limits.State.FOR_EVER, retention(both).liveNanos());
+        assertEquals(Limits.State.FOR_EVER, liveNanosBesideRedis("auto"));
+        assertEquals(Duration.ofDays(3).toNanos(), liveNanosBesideRedis("3"));
+    }
+
+    private long liveNanosBesideRedis(String days) throws IOException {
+        return retention(Map.of(Setting.REDIS_SERVER, "redis://127.0.0.1:6379", Setting.GROUPS_LIVE_DAYS, days))
+                .liveNanos();
     }
 
     private LogRetention retention(Map<Setting, String> set) throws IOException {
