@@ -62,7 +62,7 @@ public final class ForeignPages {
             context.next();
         } else if ((origin != null && origins.contains(origin))
                 || hasValidToken(credentials)
-                || (isPreflight && !callers.isOpen())) {
+                || (isPreflight && (!callers.isOpen() || announcesCredentials(request)))) {
             // A preflight has no credentials, and allows nothing that needs none.
             cors.handle(context);
         } else if (origin != null && credentials.hasToken() && !callers.isOpen()) {
@@ -77,6 +77,11 @@ public final class ForeignPages {
             return problem();
         }
         return Optional.empty();
+    }
+
+    private static boolean announcesCredentials(HttpServerRequest preflight) {
+        String names = preflight.headers().get(HttpHeaders.ACCESS_CONTROL_REQUEST_HEADERS);
+        return names != null && names.contains("authorization");
     }
 
     private boolean hasValidToken(Credentials credentials) {
