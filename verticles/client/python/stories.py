@@ -108,9 +108,9 @@ async def merging() -> None:
     same(len([row async for row in windlass.list(windlass.get_account_statement, "rows", "ann")]), 2503)
 
     await windlass.put_topic("t", {})
-    messages: list[Any] = [{"value": "a"}, {"partition": 9}, {"value": "x" * 3_000_000}, {"value": "b"}]
+    messages: list[Any] = [{"value": "a"}, {"partition": 9}, {"value": "x" * 9_000_000}, {"value": "b"}]
     same(await outcomes(windlass.send("t", message) for message in messages),
-         ["done", "partition-not-found", "too-large", "done"])
+         ["done", "partition-not-found", "body-too-large", "done"])
     polled = (await windlass.post_group_poll("g", {"member": "m", "topics": ["t"]}))["messages"]
     same([job["value"] for job in polled], ["a", "b"])
     same(await outcomes(windlass.ack("g", one) for one in (polled[0]["receipt"], "gone")), ["unknown", "unknown"])

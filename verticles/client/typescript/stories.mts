@@ -90,9 +90,9 @@ async function merging(): Promise<void> {
   assert.equal(rows, 2503);
 
   await windlass.putTopic({ topic: 't' });
-  const messages = [{ value: 'a' }, { partition: 9 }, { value: 'x'.repeat(3_000_000) }, { value: 'b' }];
+  const messages = [{ value: 'a' }, { partition: 9 }, { value: 'x'.repeat(9_000_000) }, { value: 'b' }];
   assert.deepEqual(await outcomes(messages.map((message) => windlass.send('t', message))),
-    ['done', 'partition-not-found', 'too-large', 'done']);
+    ['done', 'partition-not-found', 'body-too-large', 'done']);
   const polled = (await windlass.postGroupPoll({ group: 'g', member: 'm', topics: ['t'] })).messages;
   assert.deepEqual(polled.map((job) => job.value), ['a', 'b']);
   const receipts = [polled[0]?.receipt ?? '', 'gone'];

@@ -15,6 +15,9 @@ from ._requests import Request
 # Within the limits of all batch routes.
 _ITEMS_MAX = 1000
 _BYTES_MAX = 400_000
+# No route takes a larger body. A node closes the connection while it is sent, which would look like a lost answer.
+_ITEM_MAX = (4 << 20) - len('{"messages":[]}')
+_TOO_LARGE = Problem("body-too-large", outcome="not-executed", retry="never")
 _TOO_LATE = Problem("deadline-exceeded", outcome="not-executed", retry="never")
 
 
@@ -54,6 +57,8 @@ class Merger:
 
     def add(self, item: Item) -> None:
         self._waiting[item] = None
+        if len(item.json) > _ITEM_MAX:
+            self._settle(item, _TOO_LARGE, 0)
         self._added.set()
 
     async def _run(self) -> None:
