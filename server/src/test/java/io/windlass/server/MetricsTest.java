@@ -77,13 +77,13 @@ class MetricsTest {
         scraped += Await.until(
                 () -> clients.stream()
                         .flatMap(one -> one.get("/metrics").body().lines())
-                        .filter(line -> line.matches(".*windlass_queue_(lag|open|dead|delayed).*"))
+                        .filter(line -> line.matches(".*windlass_queue_(lag|open|dead|expired|delayed).*"))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining()),
                 // The meters are measured periodically, and the delayed message is the last write.
                 // A scrape can fall between the registrations of two meters.
                 text -> text.contains(DELAYED)
-                        && Stream.of("lag_messages", "lag_seconds", "open_messages", "dead_letters")
+                        && Stream.of("lag_messages", "lag_seconds", "open_messages", "dead_letters", "expired_messages")
                                 .allMatch(name -> text.contains(name + "{group=\"g\"")));
     }
 

@@ -48,8 +48,8 @@ final class QueueMeters {
                 EXPIRED,
                 "windlass_queue_expired_messages",
                 "Messages that were deleted before a group had finished them");
-        topicGauge(DELAYED, "windlass_queue_delayed_messages", "Messages that wait for their deliver_at");
-        topicGauge(
+        gaugeOfTopics(DELAYED, "windlass_queue_delayed_messages", "Messages that wait for their deliver_at");
+        gaugeOfTopics(
                 UNCONSUMED, "windlass_queue_unconsumed_messages", "Messages of a topic that no consumer group reads");
     }
 
@@ -62,7 +62,7 @@ final class QueueMeters {
                         .register(registry));
     }
 
-    private void topicGauge(Kind kind, String name, String help) {
+    private void gaugeOfTopics(Kind kind, String name, String help) {
         gauges.put(
                 kind,
                 MultiGauge.builder(name)

@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -17,7 +18,9 @@ public final class ReadRequest implements Request {
     private final int tenant;
     private final SharedTable shared;
     private final Map<String, Object> values = new HashMap<>();
-    private final Set<String> declared = new HashSet<>();
+    /** The edge reads the freshness beside the fields of an endpoint. */
+    private final Set<String> declared = new HashSet<>(Set.of(Freshness.CONSISTENCY.name(), Freshness.SEEN.name()));
+
     private UserRoutes routes = UserRoutes.NONE;
     private int format = Integer.MAX_VALUE;
 

@@ -9,6 +9,7 @@ public final class QueueGlossary {
                     crc: The CRC-32C of the value.
                     deleted: The number of dead letters that were deleted.
                     dropped: Why a message with a known id will not be read: other-content or deleted.
+                    duplicate: Set if the message_id was known, so that nothing new was stored.
                     encoding: The way in which the value is written, if it is no text.
                     end_offset: The offset that the next new message will get.
                     expired: The number of receipts that came too late; their messages come again.
