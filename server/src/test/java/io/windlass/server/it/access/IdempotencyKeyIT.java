@@ -195,7 +195,7 @@ class IdempotencyKeyIT {
     }
 
     private static String withoutMarks(Got got) {
-        return got.body().replaceAll(",\"replayed\":\\w+", "");
+        return got.body().replaceAll(",\"(replayed|duplicate)\":\\w+", "");
     }
 
     @Test

@@ -75,17 +75,17 @@ public final class OffTrailIndex {
             next = known.get().next;
         }
         long from = next;
-        long end = Math.min(last, nextKnown(from) - 1);
+
         List<Logged<Wallets>> candidates = new ArrayList<>();
-        while (next <= end && candidates.size() < CANDIDATES_MAX && next - from < EventScan.SKIPPED_MAX) {
+        while (next <= last && candidates.size() < CANDIDATES_MAX && next - from < EventScan.SKIPPED_MAX) {
             next = log.readOn(next, CANDIDATES_MAX, type -> !TYPES.contains(type), logged -> {
-                if (logged.moment().sequence() <= end
+                if (logged.moment().sequence() <= last
                         && !(logged.event() instanceof TransferEnded ended && ended.hasMoved())) {
                     candidates.add(logged);
                 }
             });
         }
-        return new Search(found, candidates, from, Math.max(from, Math.min(next, end + 1)));
+        return new Search(found, candidates, from, Math.max(from, Math.min(next, last + 1)));
     }
 
     /** Indexes what a search has scanned, on the partition's loop. Returns all that it has found for the account. */
@@ -95,15 +95,19 @@ public final class OffTrailIndex {
         List<Logged<Wallets>> found = new ArrayList<>(search.found);
         LongStream.Builder pairs = LongStream.builder();
         long wanted = hash(tenant, accountId);
+        // A search goes on through a later stretch, so that its page is full.
+        long next = Math.min(search.next, nextKnown(search.scannedFrom));
         for (int i = 0; i < accounts.size(); i++) {
             Logged<Wallets> logged = search.candidates.get(i);
-            accounts.get(i)
-                    .forEach(account -> pairs.add(account).add(logged.moment().sequence()));
+            long sequence = logged.moment().sequence();
+            if (sequence < next) {
+                accounts.get(i).forEach(account -> pairs.add(account).add(sequence));
+            }
             if (accounts.get(i).contains(wanted)) {
                 found.add(logged);
             }
         }
-        add(new Stretch(search.scannedFrom, search.next, pairs.build().toArray()));
+        add(new Stretch(search.scannedFrom, next, pairs.build().toArray()));
         return found;
     }
 
