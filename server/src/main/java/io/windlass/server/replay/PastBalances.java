@@ -74,7 +74,8 @@ final class PastBalances {
                 .read(
                         Principal.unrestricted(Principal.Kind.NODE, tenant),
                         List.of(),
-                        "",
+                        // The list has posted balances, which this query then leaves uncorrected.
+                        "consistency=eventual",
                         Map.of("accounts", List.of()));
         Document balances = page(feature, partitions, good(request.then(((Verb.Ask<S>) query.verb()).reader()::read)));
         return out -> balances.write(new PartialWriter() {

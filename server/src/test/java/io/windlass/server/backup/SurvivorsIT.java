@@ -36,9 +36,11 @@ class SurvivorsIT {
 
     @Test
     void aLostPositionIsNotGivenOutAgainByAnyRestoreOfItsBackup() throws IOException {
+        String kept;
         String lost;
         try (LocalNode node = new LocalNode(place.resolve("data"), List.of())) {
             new Books(node.client()).open();
+            kept = node.client().get("/v1/events").at("/cut");
             backUp("data", "copy");
             lost = pay(node.client(), "lost");
         }
@@ -51,7 +53,8 @@ class SurvivorsIT {
                         .has("/posted", "0.00");
                 pay(http, name + "-1");
                 String newest = pay(http, name + "-2");
-                String events = http.get("/v1/events?from=" + lost).expect(200).body();
+                http.get("/v1/events?from=" + lost).expect(400).has("/code", "unknown-position");
+                String events = http.get("/v1/events?from=" + kept).expect(200).body();
                 assertTrue(events.contains(name + "-1") && events.contains(name + "-2"), events);
                 http.get("/v1/accounts/c0/balance?at_position=" + lost)
                         .expect(400)
