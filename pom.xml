@@ -90,45 +90,47 @@
 
     <aircompressor.version>2.0.3</aircompressor.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <archunit.version>1.4.1</archunit.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <chronicle.version>2026.4</chronicle.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <awssdk.version>2.61.7</awssdk.version>
+    <chronicle.version>2026.5</chronicle.version>
     <chartjs.version>4.4.3</chartjs.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.20.0</commons-io.version>
+    <!-- Newer ones need JDK 21. -->
     <errorprone.version>2.42.0</errorprone.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.26.0</jazzer.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
+    <!-- JUnit 5 is the required line. -->
     <junit.version>5.14.4</junit.version>
     <leaflet.version>1.9.4</leaflet.version>
     <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.10</logback.version>
     <!-- Kafka 4 drops the old request versions that the Kafka port reads with these classes. -->
     <kafka.version>3.9.2</kafka.version>
-    <lz4.version>1.16.0</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <micrometer.version>1.18.1</micrometer.version>
     <microraft.version>0.9</microraft.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <openapi-generator.version>7.14.0</openapi-generator.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
     <opening-hours.version>0.29.0</opening-hours.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-client.version>1.10.0</prometheus-client.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <prowide.version>SRU2025-10.3.14</prowide.version>
-    <re2j.version>1.8</re2j.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <prowide.version>SRU2025-10.3.21</prowide.version>
+    <re2j.version>1.9</re2j.version>
     <s3proxy.version>2.6.0</s3proxy.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <swagger-ui.version>5.34.1</swagger-ui.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
     <typescript.version>5.9.3</typescript.version>
     <vertx.version>5.2.3</vertx.version>
   </properties>
