@@ -79,6 +79,23 @@ class WakeupsTest {
     }
 
     @Test
+    void aFeatureThatWaitsForADeadlineIsAskedWhenMemoryIsFoundShort() {
+        Machine full = new Machine(new SimulatedDisk(() -> 0), new Limits.State(1 << 20, 1_000, 1)).boot();
+        Wakeups timer = new Wakeups(full.time(), full.time());
+        List<Boolean> shortages = new ArrayList<>();
+        timer.add(full.features().get(0), PERIOD_NANOS, (partition, deadlines) -> {
+            shortages.add(partition.upkeep().room().shortOfMemory().isPresent());
+            deadlines.get().isDue(Long.MAX_VALUE / 2);
+        });
+        timer.lead(full.partition());
+
+        long end = full.time().epochNanos() + Duration.ofSeconds(30).toNanos();
+        full.time().until(() -> full.time().epochNanos() > end);
+
+        assertEquals(List.of(false, true), shortages);
+    }
+
+    @Test
     void aClockThatJumpsPastADeadlineIsNoticed() {
         long deadline = time.epochNanos() + Duration.ofDays(1).toNanos();
         lead(WalletFeature.class, deadlines -> deadlines.isDue(deadline));

@@ -42,9 +42,17 @@ public final class Wakeups {
         this.clock = clock;
     }
 
-    /** Adds a task that depends on the rows of {@code feature}. */
+    /**
+     * Adds a task that depends on the rows of {@code feature}. One that waits for a deadline also runs when memory
+     * becomes short, which needs no commit and lets idle rows leave early.
+     */
     public void add(Feature<?> feature, long periodNanos, Task task) {
-        add(new Entry(partition -> partition.version(feature), periodNanos, task));
+        add(new Entry(
+                partition -> 2 * partition.version(feature) + (isShortOfMemory(partition) ? 1 : 0), periodNanos, task));
+    }
+
+    private static boolean isShortOfMemory(Partition partition) {
+        return partition.upkeep().room().shortOfMemory().isPresent();
     }
 
     /** Adds a task that every commit concerns. */
