@@ -4,6 +4,7 @@ import os
 import sys
 import threading
 from collections.abc import Awaitable, Callable, Iterable
+from contextvars import ContextVar
 from decimal import Decimal
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
@@ -15,7 +16,7 @@ KEY = os.environ.get("WINDLASS_KEY")
 windlass = AsyncWindlass(URLS, KEY)
 
 
-def money(payer: str, receiver: str, amount: str, **more: str) -> Any:
+def money(payer: str, receiver: str, amount: str, **more: str | None) -> Any:
     return {"from_account": payer, "to_account": receiver, "amount": amount, "currency": "USD", **more}
 
 
@@ -86,6 +87,7 @@ async def trouble() -> None:
             *(windlass.send("jobs", {"key": key, "value": 2 * rounds + index}) for key in payers for index in (0, 1)))
         same((await windlass.get_account_balance("payer-0"))["posted"], "0.00")
         rounds += 1
+        same((await windlass.get_account_balance("shop"))["posted"], f"{16 * rounds}.00")
     await until(lambda: len(received) >= 12 * rounds and set(following.values()) == {2 * rounds})
     stream.cancel()
     await worker.stop()
@@ -104,7 +106,9 @@ async def merging() -> None:
         money("ann", "bank", "9.00"),
     ])), ["done", "amount-scale", "idempotency-mismatch", "done", "insufficient-funds"])
     assert (await windlass.transfer(good)).replayed
-    await asyncio.gather(*(windlass.transfer(money("bank", "ann", "0.01")) for _ in range(2500)))
+    for _ in range(2):
+        await windlass.post_transfers(money("bank", "ann", "0.01", transaction_id=None), idempotency_key="once")
+    await asyncio.gather(*(windlass.transfer(money("bank", "ann", "0.01")) for _ in range(2499)))
     same(len([row async for row in windlass.list(windlass.get_account_statement, "rows", "ann")]), 2503)
 
     await windlass.put_topic("t", {})
@@ -115,6 +119,35 @@ async def merging() -> None:
     same([job["value"] for job in polled], ["a", "b"])
     same(await outcomes(windlass.ack("g", one) for one in (polled[0]["receipt"], "gone")), ["unknown", "unknown"])
     same(await outcomes([windlass.ack("g", "gone")]), ["receipt-expired"])
+
+
+async def keys() -> None:
+    """Each call has the key of its own task."""
+    current: ContextVar[str] = ContextVar("key")
+
+    async def tenant(shared: AsyncWindlass, number: int) -> str:
+        terms: Any = {"name": "k", "grants": ["read", "write", "operate"], "tenant": number}
+        current.set((await windlass.post_keys(terms))["key"])
+        await shared.put_account("bank", {"currency": "USD", "kind": "external"})
+        await shared.put_account("ann", {"currency": "USD"})
+        await together.wait()
+        await shared.transfer(money("bank", "ann", f"{number}.00"))
+        return (await shared.get_account_balance("ann"))["posted"]
+
+    together = asyncio.Barrier(2)
+    async with AsyncWindlass(URLS, current.get) as shared:
+        same(list(await asyncio.gather(tenant(shared, 1), tenant(shared, 2))), ["1.00", "2.00"])
+
+
+async def bodies() -> None:
+    await windlass.put_alert_rule("r", "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]")
+    await windlass.post_api_v2_alerts([{"labels": {"alertname": "B"}}])
+    await windlass.put_metrics_job("backup/instance/db", "bytes 4\n")
+    assert "'instance': 'db'" in str(await windlass.get_pushes())
+    await windlass.put_topic("pages", {"retention_bytes": None})
+    await asyncio.gather(*(windlass.send("pages", {"value": value}) for value in range(5)))
+    pages = windlass.list(windlass.get_topic_partition_messages, "messages", "pages", 0, offset=1, limit=2)
+    same([message["value"] async for message in pages], ["1", "2", "3", "4"])
 
 
 async def numbers() -> None:
@@ -177,6 +210,8 @@ async def doubt() -> None:
     calls = [windlass.transfer(money("a", "b", "1.00")), windlass.post_holds(money("a", "b", "1.00"))]
     same(await outcomes(calls), ["unknown", "unknown"])
     same(await outcomes([windlass.get_account("a")]), ["forbidden"])
+    for _ in range(2):
+        same(await outcomes([windlass.transfer(money("a", "b", "2.00", transaction_id="own"))]), ["unknown"])
 
 
 async def kafka() -> None:

@@ -5,11 +5,27 @@ import openapiTS, { astToString } from 'openapi-typescript';
 import ts from 'typescript';
 
 const SCORES = ['score', 'delta', 'lost_score'];
+const NUMBERS = ['offset', 'seconds', 'limit', 'start', 'end', 'step'];
 const document = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 const resolve = (schema) => (schema?.$ref ? document.components.schemas[schema.$ref.split('/').pop()] : schema);
 
 function makeOptional(schema, name) {
   schema.required = schema.required?.filter((other) => other !== name);
+}
+
+/** The document has a text for each parameter that the node parses itself. */
+function asCallersGive({ name, schema }) {
+  if (schema.type !== 'string' || name === 'cursor') return schema;
+  if (name.endsWith('[]')) return { type: 'array', items: schema };
+  if (schema.enum?.includes('true')) return { type: 'boolean' };
+  return NUMBERS.includes(name) ? { oneOf: [{ type: 'string' }, { type: 'number' }] } : schema;
+}
+
+/** `null` clears an optional member. */
+function allowNull({ properties = {}, required = [] }) {
+  for (const [name, member] of Object.entries(properties)) {
+    if (!required.includes(name) && typeof member.type === 'string') member.type = [member.type, 'null'];
+  }
 }
 
 /** Says how a call gets its id. The node's own routes would log a key in a group that may have no leader. */
@@ -33,6 +49,9 @@ for (const [path, operations] of Object.entries(document.paths)) {
     routes[operation.operationId] = Object.assign(route, idOf(method, path, all));
     operation.parameters = all.filter((parameter) => parameter.in !== 'header');
     query.filter(({ name }) => name === 'cursor').forEach((cursor) => (cursor.schema = { type: 'string' }));
+    query.forEach((parameter) => (parameter.schema = asCallersGive(parameter)));
+    if (body === 'application/json') route.isFree = Object.keys(content.schema).length === 0;
+    if (method === 'put' && content) allowNull(resolve(content.schema));
     if (route.field) makeOptional(resolve(content.schema), route.field);
     // The libraries ask for JSON, and turn every error into one of two types.
     for (const [status, response] of Object.entries(operation.responses)) {

@@ -65,6 +65,7 @@ async function trouble(): Promise<void> {
       ...range(2).map((index) => windlass.send('jobs', { key: payer, value: 2 * rounds + index })),
     ]));
     assert.equal((await windlass.getAccountBalance({ account_id: 'payer-0' })).posted, '0.00');
+    assert.equal((await windlass.getAccountBalance({ account_id: 'shop' })).posted, `${16 * rounds + 16}.00`);
   }
   await until(() => received >= 12 * rounds && payers.every((payer) => next.get(payer) === 2 * rounds));
   ending.abort();
@@ -98,6 +99,36 @@ async function merging(): Promise<void> {
   const receipts = [polled[0]?.receipt ?? '', 'gone'];
   assert.deepEqual(await outcomes(receipts.map((receipt) => windlass.ack('g', receipt))), ['unknown', 'unknown']);
   assert.deepEqual(await outcomes([windlass.ack('g', 'gone')]), ['receipt-expired']);
+}
+
+/** Each call has the key of its own moment. */
+async function keys(): Promise<void> {
+  let current = '';
+  const shared = new Windlass({ url, key: () => Promise.resolve(current) });
+  const tenants = await Promise.all([1, 2].map((tenant) =>
+    windlass.postKeys({ name: 'k', grants: ['read', 'write', 'operate'], tenant })));
+  const each = <T,>(act: (index: number) => Promise<T>) => Promise.all(tenants.map(({ key: own = '' }, index) => {
+    current = own;
+    return act(index);
+  }));
+  await each(() => shared.putAccount({ account_id: 'bank', currency: 'USD', kind: 'external' }));
+  await each(() => shared.putAccount({ account_id: 'ann', currency: 'USD' }));
+  await each((index) => shared.transfer(money('bank', 'ann', `${index + 1}.00`)));
+  const balances = await each(() => shared.getAccountBalance({ account_id: 'ann' }));
+  assert.deepEqual(balances.map(({ posted }) => posted), ['1.00', '2.00']);
+}
+
+async function bodies(): Promise<void> {
+  await windlass.putAlertRule({ name: 'r', body: 'groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]' });
+  await windlass.postApiV2Alerts({ body: [{ labels: { alertname: 'B' } }] });
+  await windlass.putMetricsJob({ group: 'backup/instance/db', body: 'bytes 4\n' });
+  assert.match(JSON.stringify(await windlass.getPushes()), /"instance":"db"/);
+  await windlass.putTopic({ topic: 'pages', retention_bytes: null });
+  await Promise.all(range(5).map((value) => windlass.send('pages', { value })));
+  const values = [];
+  const pages = { topic: 'pages', partition: 0, offset: 1, limit: 2 };
+  for await (const { value } of windlass.list('getTopicPartitionMessages', 'messages', pages)) values.push(value);
+  assert.deepEqual(values, ['1', '2', '3', '4']);
 }
 
 async function numbers(): Promise<void> {
@@ -151,6 +182,9 @@ async function doubt(): Promise<void> {
   const calls = [windlass.transfer(money('a', 'b', '1.00')), windlass.postHolds(money('a', 'b', '1.00'))];
   assert.deepEqual(await outcomes(calls), ['unknown', 'unknown']);
   assert.deepEqual(await outcomes([windlass.getAccount({ account_id: 'a' })]), ['forbidden']);
+  const named = { ...money('a', 'b', '2.00'), transaction_id: 'own' };
+  assert.deepEqual(await outcomes([windlass.transfer(named)]), ['unknown']);
+  assert.deepEqual(await outcomes([windlass.transfer(named)]), ['unknown']);
 }
 
 /** The gateway loses the answer to the message "lost". */
@@ -164,5 +198,6 @@ async function kafka(): Promise<void> {
   assert.deepEqual(messages.map((message) => message.value), ['a', 'lost', 'b']);
 }
 
-const stories: Record<string, () => Promise<void>> = { trouble, merging, numbers, working, webhooks, doubt, kafka };
+const stories: Record<string, () => Promise<void>> =
+  { trouble, merging, keys, bodies, numbers, working, webhooks, doubt, kafka };
 await (stories[story] ?? assert.fail(`no story ${story}`))();

@@ -55,7 +55,7 @@ def _acknowledged(answer: Any, count: int) -> list[Any]:
 class Batches:
     def __init__(self, nodes: AsyncNodes) -> None:
         self._nodes = nodes
-        self._mergers: dict[str, Merger] = {}
+        self._mergers: dict[tuple[str, str | None], Merger] = {}
         # False once the node has refused an id, as it does with Kafka as its backend.
         self._has_message_ids = True
 
@@ -72,7 +72,7 @@ class Batches:
         self, route: Route, members: Mapping[str, Any], field: str, key: str, target: str | None = None
     ) -> Done:
         id = new_id() if members.get(field) is None else members[field]
-        attempts = Attempts("idempotent", self._nodes.deadline, id)
+        attempts = Attempts("idempotent", self._nodes.deadline, id, members.get(field) is not None)
         item = Item(encode({**members, field: id}), attempts, str(members.get(key)), target)
         result = await self._add(route, item)
         return Done(id, result.get("position"), result.get("replayed", False))
@@ -80,7 +80,8 @@ class Batches:
     async def send(self, topic: str, message: Mapping[str, Any]) -> Any:
         id = message.get("message_id")
         key = None if message.get("key") is None else str(message["key"])
-        item = Item(encode(message), Attempts("once" if id is None else "idempotent", self._nodes.deadline, id), key)
+        attempts = Attempts("once" if id is None else "idempotent", self._nodes.deadline, id, id is not None)
+        item = Item(encode(message), attempts, key)
         if id is None and self._has_message_ids:
             item.attempts = Attempts("idempotent", self._nodes.deadline, new_id())
             item.without_id, item.json = item.json, encode({**message, "message_id": item.attempts.id})
@@ -103,9 +104,12 @@ class Batches:
         await self._add(route, Item(encode(receipt), Attempts("idempotent", self._nodes.deadline)))
 
     def _add(self, route: Route, item: Item) -> "asyncio.Future[Any]":
-        if route.target not in self._mergers:
-            self._mergers[route.target] = Merger(self._nodes, route, lambda: self._mergers.pop(route.target))
-        self._mergers[route.target].add(item)
+        key = self._nodes.key()
+        name = route.target, key
+        if name not in self._mergers:
+            self._mergers[name] = Merger(self._nodes, route, key, lambda: self._mergers.pop(name))
+        self._nodes.has_written = True
+        self._mergers[name].add(item)
         return item.result
 
     async def drain(self) -> None:

@@ -1,4 +1,5 @@
 """The two clients. A call returns its result, or raises Refused or Unknown."""
+import asyncio
 import builtins
 import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
@@ -7,13 +8,29 @@ from typing import Any, Literal, cast
 from . import types
 from ._batches import Batches, Done
 from ._calls import AsyncCalls, Calls
-from ._nodes import AsyncNodes, BlockingNodes, Key
+from ._nodes import AsyncNodes, BlockingNodes, Key, Nodes
 from ._outcomes import Refused
-from ._requests import Call
+from ._requests import ROUTES, Call
 from ._streams import follow
 from ._worker import Terms, Worker, doubling
 
 _LOCAL = "http://localhost:8080"
+
+
+def _prepare(nodes: Nodes, name: str, parameters: dict[str, Any], body: Any, key: str | None) -> Call:
+    nodes.has_written |= ROUTES[name]["id"] != "read"
+    if nodes.has_written and "consistency" in parameters and parameters["consistency"] is None:
+        parameters["consistency"] = "strong"
+    return Call(name, parameters, body, key, nodes.deadline)
+
+
+def _turn(page: Mapping[str, Any], query: dict[str, object]) -> bool:
+    """Makes `query` that of the next page, if there is one. The messages of a partition go on at an offset."""
+    if page.get("next_offset") not in (None, query.get("offset")):
+        query.update(offset=page["next_offset"], time=None)
+        return True
+    query["cursor"] = page.get("next_cursor")
+    return query["cursor"] is not None
 
 
 class Windlass(Calls):
@@ -23,13 +40,13 @@ class Windlass(Calls):
     """
 
     def __init__(
-        self, url: str | Sequence[str] = _LOCAL, key: Key = None, *, deadline: float = 60,
+        self, url: str | Sequence[str] = _LOCAL, key: Key = None, *, deadline: float = 90,
         verify: ssl.SSLContext | bool = True,
     ) -> None:
         self._nodes = BlockingNodes(url, key, deadline, verify)
 
     def _call(self, name: str, parameters: dict[str, Any], body: Any, key: str | None) -> Any:
-        call = Call(name, parameters, body, key, self._nodes.deadline)
+        call = _prepare(self._nodes, name, parameters, body, key)
         try:
             return self._nodes.call(call.request, call.attempts)
         except Refused as refused:
@@ -42,8 +59,7 @@ class Windlass(Calls):
         while True:
             page = read(*path, **query)
             yield from page[rows]
-            query["cursor"] = page.get("next_cursor")
-            if query["cursor"] is None:
+            if not _turn(page, query):
                 return
 
     def close(self) -> None:
@@ -60,7 +76,7 @@ class AsyncWindlass(AsyncCalls):
     """The same for one event loop of asyncio. It also merges calls, runs workers and follows streams."""
 
     def __init__(
-        self, url: str | Sequence[str] = _LOCAL, key: Key = None, *, deadline: float = 60,
+        self, url: str | Sequence[str] = _LOCAL, key: Key = None, *, deadline: float = 90,
         verify: ssl.SSLContext | bool = True,
     ) -> None:
         self._nodes = AsyncNodes(url, key, deadline, verify)
@@ -68,7 +84,7 @@ class AsyncWindlass(AsyncCalls):
         self._workers: builtins.list[Worker] = []
 
     async def _call(self, name: str, parameters: dict[str, Any], body: Any, key: str | None) -> Any:
-        call = Call(name, parameters, body, key, self._nodes.deadline)
+        call = _prepare(self._nodes, name, parameters, body, key)
         try:
             return await self._nodes.call(call.request, call.attempts)
         except Refused as refused:
@@ -122,14 +138,12 @@ class AsyncWindlass(AsyncCalls):
             page = await read(*path, **query)
             for row in page[rows]:
                 yield row
-            query["cursor"] = page.get("next_cursor")
-            if query["cursor"] is None:
+            if not _turn(page, query):
                 return
 
     async def close(self) -> None:
         """Stops its workers, and waits for the calls that are being merged."""
-        for worker in self._workers:
-            await worker.stop()
+        await asyncio.gather(*(worker.stop() for worker in self._workers))
         await self._batches.drain()
         await self._nodes.http.aclose()
 

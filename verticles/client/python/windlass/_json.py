@@ -23,11 +23,15 @@ def _fraction(text: str) -> float:
     return number
 
 
+def _plain(value: Any) -> Any:
+    if isinstance(value, list):
+        return [_plain(one) for one in value]
+    return float(value) if isinstance(value, _Fraction) else value
+
+
 def _exact_scores(members: dict[str, Any]) -> dict[str, Any]:
-    for name in _SCORES:
-        if isinstance(members.get(name), _Fraction):
-            members[name] = Decimal(members[name].text)
-    return members
+    return {name: Decimal(value.text) if name in _SCORES and isinstance(value, _Fraction) else _plain(value)
+            for name, value in members.items()}
 
 
 def _marked(value: object) -> str:
@@ -38,6 +42,8 @@ def _marked(value: object) -> str:
 
 def decode(text: str) -> Any:
     """A score with a fraction becomes a Decimal."""
+    if not any(f'"{name}":' in text for name in _SCORES):
+        return json.loads(text)
     return json.loads(text, parse_float=_fraction, object_hook=_exact_scores)
 
 

@@ -1,4 +1,4 @@
-"""Sends the calls of one route in batches. Whatever is asked for while a batch is under way goes into the next."""
+"""Sends the calls of one route and key in batches. Calls that come while a batch is under way go into the next."""
 import asyncio
 import contextlib
 import math
@@ -18,7 +18,10 @@ _BYTES_MAX = 400_000
 # No route takes a larger body. A node closes the connection while it is sent, which would look like a lost answer.
 _ITEM_MAX = (4 << 20) - len('{"messages":[]}')
 _TOO_LARGE = Problem("body-too-large", outcome="not-executed", retry="never")
-_TOO_LATE = Problem("deadline-exceeded", outcome="not-executed", retry="never")
+_TOO_LATE = Problem("deadline-exceeded", outcome="not-executed", retry="later")
+_UNANSWERED = Problem("deadline-exceeded", retry="never")
+# No item is the cause of these.
+_OF_THE_ROUTE = ("unauthenticated", "topic-not-found", "leaderboard-not-found")
 
 
 @dataclass(eq=False)
@@ -34,6 +37,7 @@ class Item:
     not_before: float = 0
     # The size of the largest batch that it may begin.
     batch_max: int = _ITEMS_MAX
+    is_under_way: bool = False
     result: "asyncio.Future[Any]" = field(default_factory=lambda: asyncio.get_running_loop().create_future())
 
 
@@ -49,14 +53,19 @@ class Route:
 
 
 class Merger:
-    def __init__(self, nodes: AsyncNodes, route: Route, on_idle: Callable[[], object]) -> None:
-        self._nodes, self._route, self._on_idle = nodes, route, on_idle
+    def __init__(self, nodes: AsyncNodes, route: Route, key: str | None, on_idle: Callable[[], object]) -> None:
+        self._nodes, self._route, self._key, self._on_idle = nodes, route, key, on_idle
         self._waiting: dict[Item, None] = {}
         self._added = asyncio.Event()
         self.task = asyncio.create_task(self._run())
 
     def add(self, item: Item) -> None:
         self._waiting[item] = None
+        deadline = asyncio.get_running_loop().call_later(
+            item.attempts.remaining, lambda: self._settle(item, _UNANSWERED if item.is_under_way else _TOO_LATE, 0))
+        item.result.add_done_callback(lambda _: deadline.cancel())
+        # A call that is cancelled is not sent again.
+        item.result.add_done_callback(lambda _: self._waiting.pop(item, None))
         if len(item.json) > _ITEM_MAX:
             self._settle(item, _TOO_LARGE, 0)
         self._added.set()
@@ -81,13 +90,10 @@ class Merger:
     def _choose(self) -> tuple[list[Item], float]:
         """An item that waits for its retry holds back the later ones of its key, and no others."""
         batch: list[Item] = []
-        late = []
         held = set()
         now, size, wake_at = time.monotonic(), 0, math.inf
         for item in self._waiting:
-            if item.attempts.remaining <= 0:
-                late.append(item)
-            elif item.not_before > now:
+            if item.not_before > now:
                 held.add(item.key)
                 wake_at = min(wake_at, item.not_before)
             elif item.key is None or item.key not in held:
@@ -95,23 +101,25 @@ class Merger:
                 if batch and (len(batch) >= batch[0].batch_max or size > _BYTES_MAX):
                     break
                 batch.append(item)
-        for item in late:
-            self._settle(item, _TOO_LATE, 0)
         return batch, wake_at
 
     async def _send(self, batch: list[Item]) -> None:
         route = self._route
         body = f'{{"{route.member}":[{",".join(item.json for item in batch)}]}}'
-        remaining = min(item.attempts.remaining for item in batch)
+        remaining = max(item.attempts.remaining for item in batch)
         target = next((item.target for item in batch if item.target), route.target)
-        reply = await self._nodes.attempt(Request("POST", target, body), remaining)
+        for item in batch:
+            item.is_under_way = True
+        reply = await self._nodes.attempt(Request("POST", target, body), self._key, remaining)
+        for item in batch:
+            item.is_under_way = False
         jitter = random.random()
         if not isinstance(reply, Problem):
             for item, own in zip(batch, route.replies(reply, len(batch))):
                 self._settle(item, own, jitter)
         elif route.amend and route.amend(reply, self._waiting, batch):
             return
-        elif len(batch) > 1 and reply.outcome != "unknown" and reply.retry != "same-id" and reply.status != 401:
+        elif batch[1:] and reply.outcome != "unknown" and reply.retry != "same-id" and reply.code not in _OF_THE_ROUTE:
             # One item may be the cause, so the halves go on their own.
             for item in batch:
                 item.batch_max = (len(batch) + 1) // 2
@@ -123,13 +131,13 @@ class Merger:
                 await asyncio.sleep(back_off(0, jitter, reply))
 
     def _settle(self, item: Item, reply: Any, jitter: float) -> None:
+        if item.result.done():
+            return
         try:
             if isinstance(reply, Problem):
                 item.not_before = time.monotonic() + item.attempts.after(reply, jitter)
                 return
-            if not item.result.done():
-                item.result.set_result(reply)
+            item.result.set_result(reply)
         except (Refused, Unknown) as error:
-            if not item.result.done():
-                item.result.set_exception(error)
+            item.result.set_exception(error)
         del self._waiting[item]

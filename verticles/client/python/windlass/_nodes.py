@@ -3,7 +3,6 @@ import asyncio
 import random
 import re
 import ssl
-import threading
 import time
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -14,13 +13,11 @@ from ._json import decode
 from ._outcomes import Attempts, Problem
 from ._requests import Request
 
-# An API key or a user's token. A function is asked before each request, so it can renew a token.
+# An API key or a user's token. A function is asked at each call, so it can renew a token.
 Key = str | Callable[[], str] | None
 
 # A node answers within 10 seconds, if only to say that it knows no outcome.
 _ANSWER_SECONDS = 15
-# So many fit the header. The oldest are those of partitions that were split, or were applied long ago.
-_POSITIONS_MAX = 128
 _LIMITS = httpx.Limits(max_connections=None, max_keepalive_connections=100)
 
 
@@ -34,19 +31,19 @@ class Nodes:
         if not self._urls or not all(re.match("https?://", one) for one in self._urls):
             raise ValueError("url must name a node, such as http://localhost:8080")
         self._key, self.deadline = key, deadline
-        self._positions: dict[str, int] = {}
-        self._lock = threading.Lock()
+        # From then on its reads are strong. A position would not do: that of a transfer omits the receiver's partition.
+        self.has_written = False
         self.current = random.randrange(len(self._urls))
 
-    def build(self, request: Request, seconds: float) -> httpx.Request:
+    def key(self) -> str | None:
+        return self._key() if callable(self._key) else self._key
+
+    def build(self, request: Request, key: str | None, seconds: float) -> httpx.Request:
         headers = {"accept": "application/json", **request.headers}
         if request.body is not None:
             headers.setdefault("content-type", "application/json")
-        if self._key:
-            headers["authorization"] = "Bearer " + (self._key if isinstance(self._key, str) else self._key()).strip()
-        with self._lock:
-            if request.is_read and self._positions:
-                headers["windlass-position"] = ",".join(f"{one}:{at}" for one, at in self._positions.items())
+        if key:
+            headers["authorization"] = "Bearer " + key.strip()
         url = self._urls[self.current] + request.target
         timeout = {"timeout": httpx.Timeout(seconds).as_dict()}
         return httpx.Request(request.method, url, headers=headers, content=request.body, extensions=timeout)
@@ -62,8 +59,6 @@ class Nodes:
         is_json = re.search("json($|;)", response.headers.get("content-type", ""))
         value = decode(text) if text and is_json else text or None
         body = value if isinstance(value, dict) else {}
-        for partition, sequence in re.findall(r"(\d+):(\d+)", response.headers.get("windlass-position", "")):
-            self._remember(partition, int(sequence))
         # A reservation that waits for its guest is done as a call.
         if status == 202 and body.get("status") == "PENDING" and not body.get("checkout_url"):
             return Problem("pending")
@@ -81,14 +76,6 @@ class Nodes:
         detail = {"detail": body.get("error", text[:200])}
         return Problem(body.get("errorType", f"http-{status}"), status, outcome, retry, detail, pause)
 
-    def _remember(self, partition: str, sequence: int) -> None:
-        with self._lock:
-            if sequence > self._positions.get(partition, 0):
-                self._positions.pop(partition, None)
-                self._positions[partition] = sequence
-            if len(self._positions) > _POSITIONS_MAX:
-                del self._positions[next(iter(self._positions))]
-
 
 def _patience(request: Request, remaining: float) -> float:
     return max(0.001, min(_ANSWER_SECONDS + request.wait, remaining))
@@ -100,9 +87,10 @@ class BlockingNodes(Nodes):
         self.http = httpx.Client(verify=verify, limits=_LIMITS)
 
     def call(self, request: Request, attempts: Attempts) -> Any:
+        key = self.key()
         while True:
             node = self.current
-            built = self.build(request, _patience(request, attempts.remaining))
+            built = self.build(request, key, _patience(request, attempts.remaining))
             try:
                 reply = self.read(self.http.send(built), node)
             except (httpx.HTTPError, OSError, ValueError) as error:
@@ -119,15 +107,16 @@ class AsyncNodes(Nodes):
         self.http = httpx.AsyncClient(verify=verify, limits=_LIMITS)
 
     async def call(self, request: Request, attempts: Attempts) -> Any:
-        while isinstance(reply := await self.attempt(request, attempts.remaining), Problem):
+        key = self.key()
+        while isinstance(reply := await self.attempt(request, key, attempts.remaining), Problem):
             await asyncio.sleep(attempts.after(reply, random.random()))
         return reply
 
-    async def attempt(self, request: Request, remaining: float) -> Any:
+    async def attempt(self, request: Request, key: str | None, remaining: float) -> Any:
         """Returns the answer, or a Problem."""
         node = self.current
         try:
-            return self.read(await self.http.send(self.build(request, _patience(request, remaining))), node)
+            return self.read(await self.http.send(self.build(request, key, _patience(request, remaining))), node)
         except Exception as error:
             self.leave(node)
             return no_answer(error)

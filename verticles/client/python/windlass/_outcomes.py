@@ -1,10 +1,15 @@
 """The outcomes of a call, and the rule for repeating it."""
 import time
+from collections import OrderedDict
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
 # "read" changes nothing, "idempotent" counts once however often it is sent, and "once" does not.
 Safety = Literal["read", "idempotent", "once"]
+
+_DOUBTED_MAX = 100_000
+# The latest ids of this process that have ended as Unknown.
+_DOUBTED: OrderedDict[str, None] = OrderedDict()
 
 
 @dataclass(frozen=True)
@@ -59,11 +64,12 @@ def back_off(failures: int, jitter: float, problem: Problem | None = None) -> fl
 class Attempts:
     """Decides whether one call is sent again, and how it ends if not."""
 
-    def __init__(self, safety: Safety, seconds: float, id: str | None = None) -> None:
-        self.safety, self.id = safety, id
+    def __init__(self, safety: Safety, seconds: float, id: str | None = None, is_own: bool = False) -> None:
+        """An id that the caller has given (`is_own`) may be that of an earlier call."""
+        self.safety, self.id, self._is_own = safety, id, is_own
         self._deadline = time.monotonic() + seconds
         self._failures = 0
-        self._is_in_doubt = False
+        self._is_in_doubt = is_own and str(id) in _DOUBTED
 
     @property
     def remaining(self) -> float:
@@ -80,4 +86,11 @@ class Attempts:
         may_repeat = problem.retry == "same-id" and not (self._is_in_doubt and self.safety == "once")
         if may_repeat and pause < self.remaining:
             return pause
-        raise (Unknown if self._is_in_doubt else Refused)(problem, self.id)
+        is_passing = problem.outcome != "rejected" and problem.retry in ("same-id", "later")
+        if not self._is_in_doubt and not (self._is_own and is_passing):
+            raise Refused(problem, self.id)
+        if self.id is not None:
+            _DOUBTED[str(self.id)] = None
+        if len(_DOUBTED) > _DOUBTED_MAX:
+            _DOUBTED.popitem(last=False)
+        raise Unknown(problem, self.id)

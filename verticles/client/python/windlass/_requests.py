@@ -17,8 +17,6 @@ class Request:
     target: str
     body: str | bytes | None = None
     headers: dict[str, str] = field(default_factory=dict)
-    # Whether it must see the earlier writes of this client.
-    is_read: bool = False
     # The seconds for which the node may wait on purpose.
     wait: float = 0
 
@@ -35,7 +33,9 @@ def target_of(name: str, parameters: dict[str, Any]) -> str:
     query = {}
     for key, value in parameters.items():
         if "{" + key + "}" in path:
-            path = path.replace("{" + key + "}", segment(value))
+            # The group of a push is a path of its own: job/label/value.
+            parts = str(value).split("/") if path.startswith("/metrics/job") else [value]
+            path = path.replace("{" + key + "}", "/".join(map(segment, parts)))
         elif value is not None:
             query[key] = str(value).lower() if isinstance(value, bool) else value
     if "{" in path:
@@ -48,23 +48,28 @@ class Call:
 
     def __init__(self, name: str, parameters: dict[str, Any], body: Any, key: str | None, seconds: float) -> None:
         route = ROUTES[name]
-        is_json = route.get("body") == "application/json"
+        is_json = route.get("body") == "application/json" and not isinstance(body, (str, bytes, list))
         self._members = dict(body or {}) if is_json else {}
         self._generated: str | None = None
         wait = (self._members.get("wait_ms") or parameters.get("wait_ms") or 0) / 1000
         headers = {"content-type": route["body"]} if "body" in route else {}
-        id = None
+        if route.get("isFree") and isinstance(body, (str, bytes)):
+            headers["content-type"] = "text/plain"
+        id, is_own = None, key is not None
         if route["id"] == "header":
+            if key is not None and not (key.isascii() and key.isprintable()):
+                raise ValueError("idempotency_key must be printable ASCII")
             id = headers["idempotency-key"] = new_id() if key is None else key
         elif route["id"] == "field":
-            id = self._members.get(route["field"], key)
+            id = key if self._members.get(route["field"]) is None else self._members[route["field"]]
+            is_own = id is not None
             if id is None:
                 id, self._generated = new_id(), route["field"]
             self._members[route["field"]] = id
         is_read = route["id"] == "read"
-        text = encode(self._members) if is_json else body
-        self.request = Request(route["method"], target_of(name, parameters), text, headers, is_read, wait)
-        self.attempts = Attempts("read" if is_read else "idempotent", seconds + wait, id)
+        text = encode(self._members) if is_json else encode(body) if isinstance(body, list) else body
+        self.request = Request(route["method"], target_of(name, parameters), text, headers, wait)
+        self.attempts = Attempts("read" if is_read else "idempotent", seconds + wait, id, is_own)
 
     def drop_refused_id(self, refused: Refused) -> bool:
         """Kafka as the backend takes no ids. Returns whether the call goes on without its id."""

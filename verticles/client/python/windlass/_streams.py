@@ -33,7 +33,7 @@ async def follow(nodes: AsyncNodes, name: str, parameters: dict[str, Any]) -> As
         node, pause, problem = nodes.current, 0.0, None
         request = Request("GET", target_of(name, parameters), headers={"accept": "text/event-stream"})
         try:
-            opened = await nodes.http.send(nodes.build(request, _SILENCE_SECONDS), stream=True)
+            opened = await nodes.http.send(nodes.build(request, nodes.key(), _SILENCE_SECONDS), stream=True)
             async with contextlib.aclosing(opened) as response:
                 if not response.is_success:
                     await response.aread()

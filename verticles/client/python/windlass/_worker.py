@@ -110,7 +110,10 @@ class Worker:
         try:
             try:
                 await self._handler(job)
-            except Exception as error:
+            except (Exception, asyncio.CancelledError) as error:
+                # A handler may await something that was cancelled, although the worker goes on.
+                if self._task.cancelling():
+                    raise
                 _LOG.exception("attempt %d of the job %s has failed", job["delivery"], job["receipt"])
                 delay = min(_DELAY_SECONDS_MAX, math.ceil(self._terms.back_off(job["delivery"])))
                 nack = {"receipts": [job["receipt"]], "reason": repr(error)[:200], "delay_seconds": delay}

@@ -48,6 +48,7 @@ export class Batches {
   private readonly mergers = new Map<string, Merger>();
   /** False once the node has refused an id, as it does with Kafka as its backend. */
   private hasMessageIds = true;
+  private lastKey: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly nodes: Nodes) {}
 
@@ -56,28 +57,30 @@ export class Batches {
     const route = { target: '/v1/transfers/batch', member: 'transfers', replies: decided };
     const target = transfer.value_date || transfer.force !== undefined ? '/v1/transfers/dated-batch' : undefined;
     const json = encode({ ...transfer, transaction_id: id });
-    return this.decide(route, id, { json, key: transfer.from_account, target });
+    return this.decide(route, id, id === transfer.transaction_id, { json, key: transfer.from_account, target });
   }
 
   score(leaderboard: string, report: ScoreReport): Promise<Done> {
     const id = report.event_id ?? newId();
     const target = `/v1/leaderboards/${segment(leaderboard)}/scores/batch`;
     const route = { target, member: 'scores', replies: decided };
-    return this.decide(route, id, { json: encode({ ...report, event_id: id }), key: report.user });
+    const json = encode({ ...report, event_id: id });
+    return this.decide(route, id, id === report.event_id, { json, key: report.user });
   }
 
-  private async decide(route: Route, id: string, item: Omit<Item, 'attempts'>): Promise<Done> {
-    const attempts = new Attempts('idempotent', this.nodes.deadlineMs, id);
+  private async decide(route: Route, id: string, isOwn: boolean, item: Omit<Item, 'attempts'>): Promise<Done> {
+    const attempts = new Attempts('idempotent', this.nodes.deadlineMs, id, isOwn);
     const { position, replayed = false } = (await this.add(route, { ...item, attempts })) as Decided;
     return { id, position, replayed };
   }
 
   send(topic: string, message: Message): Promise<Sent> {
-    const json = encode(message);
+    const isOwn = message.message_id != null;
+    const json = encode(isOwn ? message : { ...message, message_id: undefined });
     const id = message.message_id ?? (this.hasMessageIds ? newId() : undefined);
-    const attempts = new Attempts(id === undefined ? 'once' : 'idempotent', this.nodes.deadlineMs, id);
+    const attempts = new Attempts(id === undefined ? 'once' : 'idempotent', this.nodes.deadlineMs, id, isOwn);
     const item: Item = { json, key: message.key, attempts };
-    if (id !== message.message_id) {
+    if (id !== undefined && !isOwn) {
       item.json = `{"message_id":"${id}"${json === '{}' ? '' : ','}${json.slice(1)}`;
       item.withoutId = json;
     }
@@ -106,13 +109,24 @@ export class Batches {
     await this.add(route, { json: encode(receipt), attempts: new Attempts('idempotent', this.nodes.deadlineMs) });
   }
 
-  private add(route: Route, item: Item): Promise<unknown> {
-    let merger = this.mergers.get(route.target);
+  private async add(route: Route, item: Item): Promise<unknown> {
+    const asked = this.nodes.key();
+    const key = typeof asked === 'object' ? await this.inTurn(asked) : asked;
+    const name = `${route.target} ${key}`;
+    let merger = this.mergers.get(name);
     if (!merger) {
-      merger = new Merger(this.nodes, route, () => this.mergers.delete(route.target));
-      this.mergers.set(route.target, merger);
+      merger = new Merger(this.nodes, route, key, () => this.mergers.delete(name));
+      this.mergers.set(name, merger);
     }
+    this.nodes.hasWritten = true;
     return merger.add(item);
+  }
+
+  /** Calls keep their order, whichever gets its key first. */
+  private inTurn(key: Promise<string>): Promise<string> {
+    const turn = Promise.allSettled([this.lastKey, key]).then(() => key);
+    this.lastKey = turn;
+    return turn;
   }
 }
 

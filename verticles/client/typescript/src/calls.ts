@@ -7,10 +7,14 @@ import { Attempts, Refused } from './outcomes.js';
 
 export type Name = keyof operations;
 type Members<T> = [NonNullable<T>] extends [never] ? unknown : NonNullable<T>;
+/** A body that the API does not describe: its members, or as `body` a list or the text of a file. */
+type Free = { body?: string | object; [member: string]: unknown };
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- as JSON.parse, for answers without a description
+type Untyped = any;
 type Body<T> = NonNullable<T> extends never ? unknown
-  : NonNullable<T> extends { content: { 'application/json': infer Json } } ? Json
+  : NonNullable<T> extends { content: { 'application/json': infer Json } } ? (unknown extends Json ? Free : Json)
   : { body: string | Uint8Array<ArrayBuffer> };
-type Content<T> = T extends { content: { 'application/json': infer Json } } ? Json
+type Content<T> = T extends { content: { 'application/json': infer Json } } ? (unknown extends Json ? Untyped : Json)
   : T extends { content: object } ? string : undefined;
 type Responses<N extends Name> = operations[N]['responses'];
 
@@ -40,6 +44,8 @@ export interface Route {
   query: string[];
   /** The media type of its body. */
   body?: string;
+  /** Whether the API does not describe its JSON. */
+  isFree?: boolean;
   /** `field` names the id in the body. */
   id: 'read' | 'none' | 'header' | 'field';
   field?: string;
@@ -54,7 +60,9 @@ export function targetOf(route: Route, members: Record<string, unknown>): string
     delete members[name];
     return value;
   };
-  const path = route.path.replace(/\{(\w+)\}/g, (_, name: string) => segment(take(name)));
+  // The group of a push is a path of its own: job/label/value.
+  const parts = (value: unknown) => (route.path.startsWith('/metrics/job') ? `${value ?? ''}`.split('/') : [value]);
+  const path = route.path.replace(/\{(\w+)\}/g, (_, name: string) => parts(take(name)).map(segment).join('/'));
   const names = route.body ? route.query : Object.keys(members);
   const query = names.flatMap((name) => [take(name) ?? []].flat()
     .map((one) => `${name}=${encodeURIComponent(`${one}`)}`));
@@ -65,17 +73,22 @@ export async function call(nodes: Nodes, route: Route, input: object, options: C
   const members: Record<string, unknown> = { ...input };
   const waitMs = Number(members.wait_ms ?? 0);
   const deadlineMs = options.deadlineMs ?? nodes.deadlineMs + waitMs;
+  if (nodes.hasWritten && route.query.includes('consistency')) members.consistency ??= 'strong';
   const target = targetOf(route, members);
   const request = (headers: Record<string, string>): HttpRequest => {
-    const body = route.body === 'application/json' ? encode(members) : members.body as HttpRequest['body'];
-    if (route.body) headers['content-type'] = route.body;
-    return { method: route.method, target, body, headers, isRead: route.id === 'read', waitMs, signal: options.signal };
+    const isText = route.isFree && typeof members.body === 'string';
+    const json = route.isFree ? members.body ?? members : members;
+    const body = route.body === 'application/json' && !isText ? encode(json) : members.body as HttpRequest['body'];
+    if (route.body) headers['content-type'] = isText ? 'text/plain' : route.body;
+    return { method: route.method, target, body, headers,  waitMs, signal: options.signal };
   };
   if (route.id === 'read') return nodes.call(request({}), new Attempts('read', deadlineMs));
+  nodes.hasWritten = true;
   if (route.id === 'none') return nodes.call(request({}), new Attempts('idempotent', deadlineMs));
   const given = (route.field && members[route.field] as string | undefined) ?? options.idempotencyKey;
   const id = given ?? newId();
-  const attempts = new Attempts('idempotent', deadlineMs, id);
+  const attempts = new Attempts('idempotent', deadlineMs, id, given !== undefined);
+  if (!route.field && /[^ -~]/.test(id)) throw new TypeError('idempotencyKey must be printable ASCII');
   if (!route.field) return nodes.call(request({ 'idempotency-key': id }), attempts);
   members[route.field] = id;
   try {

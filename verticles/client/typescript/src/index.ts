@@ -71,12 +71,15 @@ export class Windlass extends Plain {
   async* list<N extends Name, Member extends Rows<Output<N>>>(
     name: N, rows: Member, input?: Input<N>,
   ): AsyncGenerator<Row<Output<N>[Member]>> {
-    let cursor = (input as { cursor?: string } | undefined)?.cursor;
+    let next = input as Record<string, unknown> | undefined;
     do {
-      const page = await call(this.#nodes, ROUTES[name], { ...(input as object), cursor }, {}) as Output<N>;
-      yield* (page[rows] ?? []) as Row<Output<N>[Member]>[];
-      cursor = (page as { next_cursor?: string }).next_cursor;
-    } while (cursor != null);
+      const page = await call(this.#nodes, ROUTES[name], next ?? {}, {}) as Record<string, unknown>;
+      yield* (page[rows as string] ?? []) as Row<Output<N>[Member]>[];
+      // The messages of a partition go on at an offset.
+      const { next_cursor: cursor, next_offset: offset } = page;
+      if (offset != null && offset !== next?.offset) next = { ...next, offset, time: undefined };
+      else next = cursor == null ? undefined : { ...next, cursor };
+    } while (next);
   }
 
   /** Follows a stream. Events and topics resume where they were; the others begin again with their state. */

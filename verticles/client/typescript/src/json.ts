@@ -23,8 +23,11 @@ export function decode(text: string): unknown {
 /** Writes JSON. A `bigint` becomes a number, and so does a score that is given as a text. */
 export function encode(value: unknown): string {
   let hasMarks = false;
+  // Metadata may have a text that is named like a score.
+  const reports = new Set([value, (value as { scores?: unknown } | null)?.scores].flat());
   const text = JSON.stringify(value, function mark(this: unknown, name, member: unknown) {
-    const isScore = this === value && SCORES.has(name) && typeof member === 'string' && /^-?\d+(\.\d+)?$/.test(member);
+    const isScore = (SCORES.has(name) || name === 'subscore') && reports.has(this)
+      && typeof member === 'string' && /^-?\d+(\.\d+)?$/.test(member);
     if (typeof member !== 'bigint' && !isScore) return member;
     hasMarks = true;
     return MARK + String(member);

@@ -1,5 +1,5 @@
 import type { Nodes, Reply } from './nodes.js';
-import { type Attempts, backOff, nextTurn, type Problem, sleep } from './outcomes.js';
+import { type Attempts, backOff, nextTurn, type Problem, sleep, unanswered } from './outcomes.js';
 
 /** A batch route. */
 export interface Route {
@@ -29,24 +29,45 @@ interface Waiting extends Item {
   notBefore: number;
   /** The size of the largest batch that it may begin. */
   batchMax: number;
+  isUnderWay?: boolean;
+  deadline?: ReturnType<typeof setTimeout>;
 }
 
 /** Within the limits of all batch routes. */
 const ITEMS_MAX = 1000;
 const CHARACTERS_MAX = 400_000;
-const TOO_LATE: Problem = { code: 'deadline-exceeded', status: 0, outcome: 'not-executed', retry: 'never' };
+/** No route takes a larger body. A node closes the connection while it is sent, which looks like a lost answer. */
+const ITEM_BYTES_MAX = (4 << 20) - '{"messages":[]}'.length;
+const TOO_LARGE: Problem = { code: 'body-too-large', status: 0, outcome: 'not-executed', retry: 'never' };
+const TIMER_MS_MAX = 2 ** 31 - 1;
+const TOO_LATE: Problem = { code: 'deadline-exceeded', status: 0, outcome: 'not-executed', retry: 'later' };
+/** No item is the cause of these. */
+const OF_THE_ROUTE = ['unauthenticated', 'topic-not-found', 'leaderboard-not-found'];
 
-/** Sends the calls of one route in batches. Whatever is asked for while a batch is under way goes into the next. */
+/** Sends the calls of one route and key in batches. Calls that come while a batch is under way go into the next. */
 export class Merger {
   private readonly waiting = new Set<Waiting>();
   private isRunning = false;
   private timer?: ReturnType<typeof setTimeout>;
 
-  constructor(private readonly nodes: Nodes, private readonly route: Route, private readonly onIdle: () => void) {}
+  constructor(
+    private readonly nodes: Nodes,
+    private readonly route: Route,
+    private readonly key: string | undefined,
+    private readonly onIdle: () => void,
+  ) {}
 
   add(item: Item): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      this.waiting.add(Object.assign(item, { resolve, reject, notBefore: 0, batchMax: ITEMS_MAX }));
+      const waiting: Waiting = Object.assign(item, { resolve, reject, notBefore: 0, batchMax: ITEMS_MAX });
+      waiting.deadline = setTimeout(() => {
+        const problem: Problem = waiting.isUnderWay ? { ...unanswered(TOO_LATE.code), retry: 'never' } : TOO_LATE;
+        this.settle(waiting, { problem }, 0);
+      }, Math.min(item.attempts.remainingMs, TIMER_MS_MAX));
+      this.waiting.add(waiting);
+      if (item.json.length > CHARACTERS_MAX && new Blob([item.json]).size > ITEM_BYTES_MAX) {
+        this.settle(waiting, { problem: TOO_LARGE }, 0);
+      }
       void this.run();
     });
   }
@@ -76,9 +97,7 @@ export class Merger {
     const now = performance.now();
     let [characters, wakeAt] = [0, Infinity];
     for (const item of this.waiting) {
-      if (item.attempts.remainingMs <= 0) {
-        this.settle(item, { problem: TOO_LATE }, 0);
-      } else if (item.notBefore > now) {
+      if (item.notBefore > now) {
         held.add(item.key);
         wakeAt = Math.min(wakeAt, item.notBefore);
       } else if (item.key === undefined || !held.has(item.key)) {
@@ -93,8 +112,10 @@ export class Merger {
   private async send(batch: Waiting[]): Promise<void> {
     const { target = this.route.target } = batch.find((item) => item.target) ?? {};
     const body = `{"${this.route.member}":[${batch.map((item) => item.json).join()}]}`;
-    const remainingMs = Math.min(...batch.map((item) => item.attempts.remainingMs));
-    const reply = await this.nodes.attempt({ method: 'POST', target, body }, remainingMs);
+    const remainingMs = Math.max(...batch.map((item) => item.attempts.remainingMs));
+    batch.forEach((item) => (item.isUnderWay = true));
+    const reply = await this.nodes.attempt({ method: 'POST', target, body, key: this.key }, remainingMs);
+    batch.forEach((item) => (item.isUnderWay = false));
     const jitter = Math.random();
     if (!reply.problem) {
       const replies = this.route.replies(reply.value, batch.length);
@@ -103,7 +124,8 @@ export class Merger {
     }
     const { problem } = reply;
     if (this.route.amend?.(problem, this.waiting, batch)) return;
-    if (batch.length > 1 && problem.outcome !== 'unknown' && problem.retry !== 'same-id' && problem.status !== 401) {
+    const isRefused = problem.outcome !== 'unknown' && problem.retry !== 'same-id';
+    if (batch.length > 1 && isRefused && !OF_THE_ROUTE.includes(problem.code)) {
       // One item may be the cause, so the halves go on their own.
       const half = Math.ceil(batch.length / 2);
       batch.forEach((item) => (item.batchMax = half));
@@ -115,12 +137,14 @@ export class Merger {
   }
 
   private settle(item: Waiting, reply: Reply, jitter: number): void {
+    if (!this.waiting.has(item)) return;
     const next = reply.problem && item.attempts.after(reply.problem, jitter);
     if (typeof next === 'number') {
       item.notBefore = performance.now() + next;
       return;
     }
     this.waiting.delete(item);
+    clearTimeout(item.deadline);
     if (next) item.reject(next);
     else if (!reply.problem) item.resolve(reply.value);
   }

@@ -4,9 +4,9 @@ import { type Attempts, type Problem, sleep, unanswered } from './outcomes.js';
 export interface Options {
   /** The address of a node, or of several nodes of a cluster; `http://localhost:8080` by default. */
   url?: string | string[];
-  /** An API key or a user's token. A function is asked before each request, so it can renew a token. */
+  /** An API key or a user's token. A function is asked at each call, so it can renew a token. */
   key?: string | (() => string | Promise<string>);
-  /** The time in which a call must end, with all its attempts; a minute by default. */
+  /** The time in which a call must end, with all its attempts; 90 seconds by default. */
   deadlineMs?: number;
   /** Replaces the global `fetch`, for example to trust a private authority. */
   fetch?: typeof fetch;
@@ -17,8 +17,7 @@ export interface HttpRequest {
   target: string;
   body?: string | Uint8Array<ArrayBuffer>;
   headers?: Record<string, string>;
-  /** Whether it must see the earlier writes of this client. */
-  isRead?: boolean;
+  key?: string;
   /** The time for which the node may wait on purpose. */
   waitMs?: number;
   signal?: AbortSignal;
@@ -28,14 +27,13 @@ export type Reply = { value: unknown; problem?: undefined } | { problem: Problem
 
 /** A node answers within 10 seconds, if only to say that it knows no outcome. */
 const ANSWER_MS = 15_000;
-/** So many fit the header. The oldest are those of partitions that were split, or were applied long ago. */
-const POSITIONS_MAX = 128;
 
 /** Sends requests to one node until it fails, and then to the next. */
 export class Nodes {
   readonly deadlineMs: number;
   private readonly urls: string[];
-  private readonly positions = new Map<string, bigint>();
+  /** From then on its reads are strong. A position would not do: that of a transfer omits the receiver's partition. */
+  hasWritten = false;
   private current: number;
 
   constructor(private readonly options: Options) {
@@ -44,13 +42,19 @@ export class Nodes {
       throw new TypeError('url must name a node, such as http://localhost:8080');
     }
     this.current = Math.floor(Math.random() * this.urls.length);
-    this.deadlineMs = options.deadlineMs ?? 60_000;
+    this.deadlineMs = options.deadlineMs ?? 90_000;
+  }
+
+  key(): string | undefined | Promise<string> {
+    const { key } = this.options;
+    return typeof key === 'function' ? key() : key;
   }
 
   /** Repeats a request until it has an outcome. */
   async call(request: HttpRequest, attempts: Attempts): Promise<unknown> {
+    const keyed = { ...request, key: await this.key() };
     for (;;) {
-      const reply = await this.attempt(request, attempts.remainingMs);
+      const reply = await this.attempt(keyed, attempts.remainingMs);
       if (!reply.problem) return reply.value;
       const problem: Problem = request.signal?.aborted ? { ...reply.problem, retry: 'never' } : reply.problem;
       const next = attempts.after(problem, Math.random());
@@ -79,15 +83,12 @@ export class Nodes {
     }
   }
 
-  async open({ method, target, body, headers: own, isRead }: HttpRequest, signal: AbortSignal): Promise<Response> {
+  async open({ method, target, body, headers: own, key }: HttpRequest, signal: AbortSignal): Promise<Response> {
     const url = this.urls[this.current] + target;
-    const { key, fetch: send = fetch } = this.options;
+    const { fetch: send = fetch } = this.options;
     const headers: Record<string, string> = { accept: 'application/json', ...own };
     if (body !== undefined) headers['content-type'] ??= 'application/json';
-    if (key) headers.authorization = `Bearer ${typeof key === 'string' ? key : await key()}`;
-    if (isRead && this.positions.size > 0) {
-      headers['windlass-position'] = [...this.positions].map((position) => position.join(':')).join();
-    }
+    if (key) headers.authorization = `Bearer ${key}`;
     return send(url, { method, headers, body, signal, redirect: 'error' });
   }
 
@@ -100,7 +101,6 @@ export class Nodes {
     const { status, headers } = response;
     const text = await response.text();
     const value = text && /json($|;)/.test(headers.get('content-type') ?? '') ? decode(text) : text || undefined;
-    headers.get('windlass-position')?.split(',').forEach((position) => this.remember(position));
     const body = (typeof value === 'object' ? value : {}) as Record<string, unknown>;
     // A reservation that waits for its guest is done as a call.
     if (status === 202 && body.status === 'PENDING' && !body.checkout_url) return { problem: unanswered('pending') };
@@ -112,14 +112,5 @@ export class Nodes {
     if (status < 500 && status !== 408) problem.outcome = 'not-executed';
     if (status < 500 && status !== 408 && status !== 429) problem.retry = 'never';
     return { problem: { ...problem, status, retryAfterMs } };
-  }
-
-  private remember(position: string): void {
-    const [partition = '', digits = '0'] = position.trim().split(':');
-    const sequence = BigInt(digits);
-    if (sequence <= (this.positions.get(partition) ?? 0n)) return;
-    this.positions.delete(partition);
-    this.positions.set(partition, sequence);
-    if (this.positions.size > POSITIONS_MAX) this.positions.delete(this.positions.keys().next().value ?? '');
   }
 }

@@ -48,13 +48,19 @@ export function backOff(failures: number, jitter: number, problem?: Problem): nu
   return Math.max(problem?.retryAfterMs ?? 0, Math.min(2000, 25 * 2 ** failures)) * (1 + jitter / 2);
 }
 
+const DOUBTED_MAX = 100_000;
+/** The latest ids of this process that have ended as `Unknown`. */
+const doubted = new Set<string>();
+
 /** Decides whether one call is sent again, and how it ends if not. */
 export class Attempts {
   private failures = 0;
-  private isInDoubt = false;
+  private isInDoubt: boolean;
   private readonly deadline: number;
 
-  constructor(public safety: Safety, deadlineMs: number, public id?: string) {
+  /** An id that the caller has given (`isOwn`) may be that of an earlier call. */
+  constructor(public safety: Safety, deadlineMs: number, public id?: string, private readonly isOwn = false) {
+    this.isInDoubt = isOwn && doubted.has(id ?? '');
     this.deadline = performance.now() + deadlineMs;
   }
 
@@ -70,7 +76,11 @@ export class Attempts {
     const pause = backOff(this.failures++, jitter, problem);
     const mayRepeat = problem.retry === 'same-id' && !(this.isInDoubt && this.safety === 'once');
     if (mayRepeat && pause < this.remainingMs) return pause;
-    return this.isInDoubt ? new Unknown(problem, this.id) : new Refused(problem, this.id);
+    const isPassing = problem.outcome !== 'rejected' && ['same-id', 'later'].includes(problem.retry);
+    if (!this.isInDoubt && !(this.isOwn && isPassing)) return new Refused(problem, this.id);
+    if (this.id !== undefined) doubted.add(this.id);
+    if (doubted.size > DOUBTED_MAX) doubted.delete(doubted.values().next().value ?? '');
+    return new Unknown(problem, this.id);
   }
 }
 

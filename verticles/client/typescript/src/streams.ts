@@ -53,7 +53,8 @@ export async function* follow(
     let problem: Problem | undefined;
     let pause = 0;
     try {
-      const response = await nodes.open(request, ending.signal).finally(() => clearTimeout(watchdog));
+      const response = await nodes.open({ ...request, key: await nodes.key() }, ending.signal);
+      clearTimeout(watchdog);
       if (response.ok && response.body) {
         onConnect();
         for await (const event of events(response.body, end)) {
@@ -69,6 +70,7 @@ export async function* follow(
     } catch (error) {
       if (!signal?.aborted) onRetry?.(error);
     } finally {
+      clearTimeout(watchdog);
       end();
       signal?.removeEventListener('abort', end);
     }

@@ -49,7 +49,7 @@ class LibrariesIT {
     @EnumSource
     void callsAreMergedAndEachHasItsOwnOutcome(Language language) throws Exception {
         try (RunningServer node = partitioned()) {
-            for (String story : List.of("merging", "numbers", "working", "webhooks")) {
+            for (String story : List.of("merging", "keys", "bodies", "numbers", "working", "webhooks")) {
                 tell(language, story, node.client().base().getAuthority());
             }
             double batches = requests(node.client(), "/v1/transfers/batch");
