@@ -161,8 +161,7 @@ class SurvivorsIT {
             new Books(http, "till").pay(50, 300, 200);
             assertEquals(8_050, new Books(http, "till").settled());
             http.get("/v1/events?from=1:1000,2:1000").expect(400).has("/code", "unknown-position");
-            String events =
-                    http.get("/v1/events?from=1:5,2:5&limit=1000").expect(200).body();
+            String events = http.get("/v1/events?from=1:5,2:5").expect(200).body();
             assertTrue(
                     Pattern.compile("\"position\":\"\\d:\\d{13}")
                             .matcher(events)
