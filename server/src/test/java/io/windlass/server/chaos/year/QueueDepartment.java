@@ -16,7 +16,9 @@ final class QueueDepartment implements Department {
     private static final String GROUP = "/v1/groups/workers/";
     private static final int DELIVERIES = 3;
     private static final int REMINDER_DAYS = 40;
-    private static final int IDLE_GROUP_DAYS = 30;
+    /** A group with unread messages is looked at every 30 days, and stays for their 45. */
+    private static final int IDLE_GROUP_DAYS = 90;
+
     private static final Map<String, Integer> FAILURES =
             Map.of("mail", 0, "invoice", 1, "export", DELIVERIES, "reminder", 0);
 

@@ -156,6 +156,21 @@ class JobLifeTest {
     }
 
     @Test
+    void anAbandonedGroupEndsAfterItsMessagesAlthoughNewOnesArrive() {
+        shop.put("orders", "retention_hours", 45L * 24);
+        shop.send("orders", "value", "first");
+        poll("m", "messages", 1);
+
+        for (int fortnight = 1; fortnight <= 6; fortnight++) {
+            shop.pass(Duration.ofDays(14));
+            shop.send("orders", "value", "later");
+            assertTrue(fortnight > 3 || !shop.group().startsWith("group-not-found"));
+        }
+
+        assertTrue(shop.group().startsWith("group-not-found"), shop::group);
+    }
+
+    @Test
     void aRepeatedIdIsMarkedAndSoIsItsPurge() {
         shop.put("orders");
         Object[] reminder = {"message_id", "r", "deliver_at", "2100-01-01T00:00:00Z"};
