@@ -136,8 +136,9 @@ class DemoIT {
         return out.toString(StandardCharsets.UTF_8);
     }
 
+    /** Without the position, which the node's own indexing moves too. */
     private static String books(String output) {
-        return output.substring(output.indexOf("trial balance"));
+        return output.substring(output.indexOf("trial balance")).replaceAll("at 1:\\d+", "");
     }
 
     private static long number(String output, String name) {
