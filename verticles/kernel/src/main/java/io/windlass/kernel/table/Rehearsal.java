@@ -85,7 +85,7 @@ public final class Rehearsal implements TableSource {
             action.run();
         } finally {
             isRunning = false;
-            layers.values().forEach(layer -> layer.changed.clear());
+            layers.values().forEach(Layer::discard);
             texts.clear();
             onDiscard.forEach(Runnable::run);
         }
@@ -144,6 +144,7 @@ public final class Rehearsal implements TableSource {
         private final Map<Key, Optional<long[]>> changed = new LinkedHashMap<>();
 
         private long added;
+        private long discards;
 
         /** Null until it is asked for. */
         private List<Key> uncommitted;
@@ -151,6 +152,16 @@ public final class Rehearsal implements TableSource {
         Layer(RowType<R> type, Rows<R> below) {
             this.type = type;
             this.below = below;
+        }
+
+        void discard() {
+            discards += changed.isEmpty() ? 0 : 1;
+            changed.clear();
+        }
+
+        @Override
+        public long rollbacks() {
+            return discards + below.rollbacks();
         }
 
         @Override

@@ -11,6 +11,7 @@ import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.Rehearsal;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ class OpenRunsProperties {
     private final Tables tables = new Tables(List.of(OpenRuns.RUNS, OpenRuns.PAGES, OpenTransfer.ROWS));
     private final OpenRuns decided = new OpenRuns(tables.decided());
     private final OpenRuns committed = new OpenRuns(tables.committed());
+    private final Rehearsal rehearsal = new Rehearsal(tables.decided());
+    private final OpenRuns rehearsed = new OpenRuns(rehearsal);
     private final ArrayDeque<List<OpenSaga>> frames = new ArrayDeque<>();
     private List<OpenSaga> ofDecided = new ArrayList<>();
     private List<OpenSaga> ofCommitted = List.of();
@@ -33,7 +36,7 @@ class OpenRunsProperties {
     private record OpenSaga(long id, int partition, long sequence, String text) {}
 
     @Seeds(20)
-    void bothViewsKnowExactlyTheirOpenSagas(long seed) {
+    void allViewsKnowExactlyTheirOpenSagas(long seed) {
         Random random = new Random(seed);
         for (int sequence = 1; sequence < 2_000; sequence++) {
             step(random, sequence);
@@ -41,6 +44,9 @@ class OpenRunsProperties {
                 assertIds(ofDecided, decided);
             }
             if (random.nextInt(20) == 0) {
+                // A payment looks for the id of its posting in a rehearsal.
+                decided.flush();
+                rehearsal.run(() -> assertIds(ofDecided, rehearsed));
                 assertIds(ofCommitted, committed);
                 assertCut();
             }
