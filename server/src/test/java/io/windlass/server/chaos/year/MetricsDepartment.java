@@ -63,11 +63,14 @@ final class MetricsDepartment implements Department {
         }
         findings.compare("samples", orders, found);
         List<String> firing = api.get("/api/v2/alerts").json().findValuesAsText("instance");
-        // A node takes a jump of the clock for an outage, after which the last day's alert may wait to resolve.
+        // Each jump of the clock is a gap, after which earlier alerts wait for the rule's six hours, which never pass.
+        List<String> earlier = IntStream.range(0, day.number())
+                .mapToObj(number -> "pod-" + number + "-0")
+                .toList();
         findings.compare(
                 "alerts",
                 Map.of(pod(day, 0), 1L),
-                Findings.counts(firing.stream().filter(pod -> !pod.equals(pod(day.plus(-1), 0)))));
+                Findings.counts(firing.stream().filter(pod -> !earlier.contains(pod))));
     }
 
     /** The last minute of a pod, in OTLP. */
