@@ -8,7 +8,7 @@ package=io/windlass/server/released
 mkdir -p "$data"/{.mvn,scripts,server,"$target","mains/$package"}
 cd "$data"
 ln -s "$root/conf" .
-ln -s "$release/server/src" "$root/server/$target" server
+ln -s "$release"/server/{src,manual} "$root/server/$target" server
 ln -s "$root"/scripts/{run,windlass} scripts
 # The tests take the name of the build from the directory of their classes.
 cp -r "$release/server/target-run/test-classes" "$target"
