@@ -24,8 +24,9 @@ function results<T>(answer: unknown, count: number, reply: (result: T) => Reply)
 }
 
 function decided(answer: unknown, count: number): Reply[] {
-  return results<Decided>(answer, count, ({ status: word, http_status: status, code, ...result }) => {
-    if (word === 'SUCCEEDED') return { value: result };
+  return results<Decided>(answer, count, (value) => {
+    if (value.status === 'SUCCEEDED') return { value };
+    const { status: word, http_status: status, code, ...result } = value;
     const isPassing = status === 202 || status === 429 || status === 503 || status === 504;
     const isOpen = word === 'PENDING' || status === 500 || status === 504;
     const isRecorded = word === 'REJECTED' && status < 500 && !isPassing;
@@ -43,6 +44,8 @@ function acknowledged(answer: unknown, count: number): Reply[] {
   return Array<Reply>(count).fill(expired === 0 ? { value: undefined } : { problem });
 }
 
+const TRANSFERS: Route = { target: '/v1/transfers/batch', member: 'transfers', replies: decided };
+
 /** The calls that are merged. */
 export class Batches {
   private readonly mergers = new Map<string, Merger>();
@@ -54,10 +57,9 @@ export class Batches {
 
   transfer(transfer: Transfer): Promise<Done> {
     const id = transfer.transaction_id ?? newId();
-    const route = { target: '/v1/transfers/batch', member: 'transfers', replies: decided };
     const target = transfer.value_date || transfer.force !== undefined ? '/v1/transfers/dated-batch' : undefined;
-    const json = encode({ ...transfer, transaction_id: id });
-    return this.decide(route, id, id === transfer.transaction_id, { json, key: transfer.from_account, target });
+    const json = encode(Object.assign({}, transfer, { transaction_id: id }));
+    return this.decide(TRANSFERS, id, id === transfer.transaction_id, { json, key: transfer.from_account, target });
   }
 
   score(leaderboard: string, report: ScoreReport): Promise<Done> {
@@ -69,12 +71,13 @@ export class Batches {
   }
 
   private async decide(route: Route, id: string, isOwn: boolean, item: Omit<Item, 'attempts'>): Promise<Done> {
+    const { json, key, target } = item;
     const attempts = new Attempts('idempotent', this.nodes.deadlineMs, id, isOwn);
-    const { position, replayed = false } = (await this.add(route, { ...item, attempts })) as Decided;
+    const { position, replayed = false } = (await this.add(route, { json, key, target, attempts })) as Decided;
     return { id, position, replayed };
   }
 
-  send(topic: string, message: Message): Promise<Sent> {
+  async send(topic: string, message: Message): Promise<Sent> {
     const isOwn = message.message_id != null;
     const json = encode(isOwn ? message : { ...message, message_id: undefined });
     const id = message.message_id ?? (this.hasMessageIds ? newId() : undefined);
@@ -109,9 +112,13 @@ export class Batches {
     await this.add(route, { json: encode(receipt), attempts: new Attempts('idempotent', this.nodes.deadlineMs) });
   }
 
-  private async add(route: Route, item: Item): Promise<unknown> {
+  private add(route: Route, item: Item): Promise<unknown> {
     const asked = this.nodes.key();
-    const key = typeof asked === 'object' ? await this.inTurn(asked) : asked;
+    if (typeof asked !== 'object') return this.merger(route, asked).add(item);
+    return this.inTurn(asked).then((key) => this.merger(route, key).add(item));
+  }
+
+  private merger(route: Route, key: string | undefined): Merger {
     const name = `${route.target} ${key}`;
     let merger = this.mergers.get(name);
     if (!merger) {
@@ -119,7 +126,7 @@ export class Batches {
       this.mergers.set(name, merger);
     }
     this.nodes.hasWritten = true;
-    return merger.add(item);
+    return merger;
   }
 
   /** Calls keep their order, whichever gets its key first. */

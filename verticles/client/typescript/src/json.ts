@@ -4,6 +4,7 @@ export type Score = number | bigint | `${number}`;
 const TOKEN = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 const LONG_NUMBER = /[:,[]\s*-?[\d.]{16}/;
 const SCORES = new Set(['score', 'delta', 'lost_score']);
+const TEXT_SCORE = /(?:score|delta)":"/;
 /** Marks a number that travels as a text. No text of a user begins with it. */
 const MARK = `number-${Math.random().toString(36).slice(2)}:`;
 const MARKED = new RegExp(`"${MARK}([^"]+)"`, 'g');
@@ -22,6 +23,12 @@ export function decode(text: string): unknown {
 
 /** Writes JSON. A `bigint` becomes a number, and so does a score that is given as a text. */
 export function encode(value: unknown): string {
+  try {
+    const plain = JSON.stringify(value);
+    if (!TEXT_SCORE.test(plain)) return plain;
+  } catch {
+    // It has a bigint. The slower way below throws again for any other cause.
+  }
   let hasMarks = false;
   // Metadata may have a text that is named like a score.
   const reports = new Set([value, (value as { scores?: unknown } | null)?.scores].flat());

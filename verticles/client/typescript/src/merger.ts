@@ -29,8 +29,7 @@ interface Waiting extends Item {
   notBefore: number;
   /** The size of the largest batch that it may begin. */
   batchMax: number;
-  isUnderWay?: boolean;
-  deadline?: ReturnType<typeof setTimeout>;
+  isUnderWay: boolean;
 }
 
 /** Within the limits of all batch routes. */
@@ -41,6 +40,7 @@ const ITEM_BYTES_MAX = (4 << 20) - '{"messages":[]}'.length;
 const TOO_LARGE: Problem = { code: 'body-too-large', status: 0, outcome: 'not-executed', retry: 'never' };
 const TIMER_MS_MAX = 2 ** 31 - 1;
 const TOO_LATE: Problem = { code: 'deadline-exceeded', status: 0, outcome: 'not-executed', retry: 'later' };
+const UNANSWERED: Problem = { ...unanswered('deadline-exceeded'), retry: 'never' };
 /** No item is the cause of these. */
 const OF_THE_ROUTE = ['unauthenticated', 'topic-not-found', 'leaderboard-not-found'];
 
@@ -49,6 +49,7 @@ export class Merger {
   private readonly waiting = new Set<Waiting>();
   private isRunning = false;
   private timer?: ReturnType<typeof setTimeout>;
+  private deadline?: ReturnType<typeof setTimeout>;
 
   constructor(
     private readonly nodes: Nodes,
@@ -57,23 +58,34 @@ export class Merger {
     private readonly onIdle: () => void,
   ) {}
 
-  add(item: Item): Promise<unknown> {
+  add({ json, key, attempts, target, withoutId }: Item): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      const waiting: Waiting = Object.assign(item, { resolve, reject, notBefore: 0, batchMax: ITEMS_MAX });
-      waiting.deadline = setTimeout(() => {
-        const problem: Problem = waiting.isUnderWay ? { ...unanswered(TOO_LATE.code), retry: 'never' } : TOO_LATE;
-        this.settle(waiting, { problem }, 0);
-      }, Math.min(item.attempts.remainingMs, TIMER_MS_MAX));
-      this.waiting.add(waiting);
-      if (item.json.length > CHARACTERS_MAX && new Blob([item.json]).size > ITEM_BYTES_MAX) {
-        this.settle(waiting, { problem: TOO_LARGE }, 0);
+      const item: Waiting = {
+        json, key, attempts, target, withoutId, resolve, reject, notBefore: 0, batchMax: ITEMS_MAX, isUnderWay: false,
+      };
+      this.waiting.add(item);
+      if (json.length > CHARACTERS_MAX && new Blob([json]).size > ITEM_BYTES_MAX) {
+        this.settle(item, { problem: TOO_LARGE }, 0);
       }
-      void this.run();
+      if (!this.deadline) this.expire();
+      if (!this.isRunning) void this.run();
     });
   }
 
+  /** Ends the calls whose time is up. All have the same time, so the oldest is the next. */
+  private expire(): void {
+    this.deadline = undefined;
+    for (const item of this.waiting) {
+      const { remainingMs } = item.attempts;
+      if (remainingMs > 0) {
+        this.deadline = setTimeout(() => this.expire(), Math.min(remainingMs, TIMER_MS_MAX));
+        return;
+      }
+      this.settle(item, { problem: item.isUnderWay ? UNANSWERED : TOO_LATE }, 0);
+    }
+  }
+
   private async run(): Promise<void> {
-    if (this.isRunning) return;
     this.isRunning = true;
     clearTimeout(this.timer);
     for (;;) {
@@ -84,8 +96,12 @@ export class Merger {
         continue;
       }
       this.isRunning = false;
-      if (this.waiting.size === 0) this.onIdle();
-      else this.timer = setTimeout(() => void this.run(), wakeAt - performance.now());
+      if (this.waiting.size > 0) {
+        this.timer = setTimeout(() => void this.run(), wakeAt - performance.now());
+      } else {
+        clearTimeout(this.deadline);
+        this.onIdle();
+      }
       return;
     }
   }
@@ -112,7 +128,7 @@ export class Merger {
   private async send(batch: Waiting[]): Promise<void> {
     const { target = this.route.target } = batch.find((item) => item.target) ?? {};
     const body = `{"${this.route.member}":[${batch.map((item) => item.json).join()}]}`;
-    const remainingMs = Math.max(...batch.map((item) => item.attempts.remainingMs));
+    const remainingMs = batch.at(-1)?.attempts.remainingMs ?? 0;
     batch.forEach((item) => (item.isUnderWay = true));
     const reply = await this.nodes.attempt({ method: 'POST', target, body, key: this.key }, remainingMs);
     batch.forEach((item) => (item.isUnderWay = false));
@@ -144,7 +160,6 @@ export class Merger {
       return;
     }
     this.waiting.delete(item);
-    clearTimeout(item.deadline);
     if (next) item.reject(next);
     else if (!reply.problem) item.resolve(reply.value);
   }
