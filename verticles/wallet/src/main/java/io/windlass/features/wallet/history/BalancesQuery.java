@@ -236,14 +236,16 @@ public record BalancesQuery(
                 .toList();
         List<String> missing =
                 accountIds.stream().filter(id -> !all.containsKey(id)).toList();
-        // A payment can be in the cut although its receiver was opened just after it.
-        boolean isWhole = isExact && missing.stream().noneMatch(id -> byAccount.containsKey(Wallets.name(tenant, id)));
+        // A payment can be in the cut although its receiver was opened just after it. Then it must stay in transit.
+        if (missing.stream().anyMatch(id -> byAccount.containsKey(Wallets.name(tenant, id)))) {
+            return answer(parts, Optional.empty(), false);
+        }
         return Answer.done(new BalancesAtCut(
                 reached.positions(),
                 balances,
                 missing,
                 inTransit,
-                Optional.of(true).filter(any -> !isWhole)));
+                Optional.of(true).filter(any -> !isExact)));
     }
 
     /** A request for the balances of many accounts at one moment. */
