@@ -7,7 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.concurrent.TimeUnit;
 
-/** What the {@code EventSource} of a browser and the proxies before it need of a response. */
+/** Prepares a response for the {@code EventSource} of a browser, and for the proxies before it. */
 public final class EventSources {
     public static final String MEDIA_TYPE = "text/event-stream";
 

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What readers of events get while money is between partitions. */
+/** Readers of events get an exact ledger while money is between partitions. */
 class ReadModelTest {
     private static final Pattern POSTED = Pattern.compile("\"account_id\":\"([^\"]+)\"[^{}]*?\"posted\":\"([^\"]+)\"");
     private static final Pattern MOVED =
