@@ -97,12 +97,12 @@
     <chartjs.version>4.4.3</chartjs.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <commons-io.version>2.20.0</commons-io.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <!-- Newer ones need JDK 21. -->
     <errorprone.version>2.42.0</errorprone.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jazzer.version>0.26.0</jazzer.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
     <!-- JUnit 5 is the required line. -->
@@ -116,11 +116,11 @@
     <micrometer.version>1.18.1</micrometer.version>
     <microraft.version>0.9</microraft.version>
     <netty.version>4.2.22.Final</netty.version>
-    <openapi-generator.version>7.14.0</openapi-generator.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <stripe.version>33.2.0</stripe.version>
-    <gson.version>2.10.1</gson.version>
+    <gson.version>2.15.0</gson.version>
     <opening-hours.version>0.29.0</opening-hours.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
