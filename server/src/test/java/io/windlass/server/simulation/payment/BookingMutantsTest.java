@@ -210,7 +210,7 @@ class BookingMutantsTest {
                         "payment/charges/SalePostings",
                         "order.sellerId(), left - fee);",
                         "order.sellerId(), left);",
-                        "payable"),
+                        "the ledger differs"),
                 bug(
                         "a request is repeated after Stripe has forgotten its key",
                         "payment/provider/StripeRequest",

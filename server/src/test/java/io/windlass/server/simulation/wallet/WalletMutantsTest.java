@@ -55,14 +55,15 @@ class WalletMutantsTest {
                                     CHANNEL + "RunCourier.java",
                                     "queue.confirm(received);",
                                     "queue.confirm(run.last());")
-                            .tryingFirst(94),
+                            .tryingFirst(31),
                     ""),
             new Planted(
                     "a new leader does not read the missing steps from its log",
                     new SourceMutant(
-                            CHANNEL + "RunCourier.java",
-                            "queue.found(run);",
-                            "rest(Courier.PATIENCE_NANOS); attempt++;"),
+                                    CHANNEL + "RunCourier.java",
+                                    "queue.found(run);",
+                                    "rest(Courier.PATIENCE_NANOS); attempt++;")
+                            .tryingFirst(167),
                     "liveness"),
             new Planted(
                     "the payer of a run loses what the receiver has refused",
