@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.field.Field;
@@ -110,6 +111,26 @@ class OpenApiIT {
             declared.add(method(endpoint) + " " + endpoint.path());
         }
         assertEquals(declared, described);
+    }
+
+    @Test
+    void everyDetailOfARouteIsInTheDocument() {
+        for (Feature<?> feature : Features.all()) {
+            if (feature instanceof DocumentedFeature<?> documented) {
+                documented.glossary().sentences().forEach(OpenApiIT::assertShown);
+            }
+        }
+        assertTrue(document.at("/paths/~1v1~1cluster/get/description").asText().contains("switched_off"));
+    }
+
+    /** Checks a sentence whose key is a route, with or without a query parameter. */
+    private static void assertShown(String key, String sentence) {
+        String[] words = key.split("[ ?]");
+        if (key.contains(" /")) {
+            JsonNode operation = document.get("paths").path(words[1]).path(words[0].toLowerCase(Locale.ROOT));
+            JsonNode place = words.length == 2 ? operation : operation.path("parameters");
+            assertTrue(place.findValuesAsText("description").stream().anyMatch(one -> one.startsWith(sentence)), key);
+        }
     }
 
     @Test

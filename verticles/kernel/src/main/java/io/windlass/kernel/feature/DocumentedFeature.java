@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A feature that adds its own words to the API reference. */
 public interface DocumentedFeature<S> extends Feature<S> {
-    /** Descriptions of the request and answer members whose types carry none. */
+    /** Descriptions of the request and answer members whose types carry none, and details of routes. */
     default Glossary glossary() {
         return Glossary.EMPTY;
     }

@@ -6,9 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Descriptions of the request and answer members whose types carry none.
+ * Descriptions of the request and answer members whose types carry none, and details of routes and their parameters.
  *
- * @param sentences keyed by member name, or by object and member as in {@code Account.state}
+ * @param sentences keyed by member name, by object and member as in {@code Account.state}, by route as in
+ *     {@code GET /v1/holds}, or by query parameter as in {@code ?cut} and {@code GET /v1/holds?limit}
  */
 public record Glossary(Map<String, String> sentences) {
     /** A glossary without any sentence. */
@@ -24,6 +25,18 @@ public record Glossary(Map<String, String> sentences) {
             Invariant.hold(before == null, "a glossary has two sentences for a name: " + line);
         }
         return new Glossary(Map.copyOf(sentences));
+    }
+
+    /** This glossary together with {@code other}, whose sentences win. */
+    public Glossary and(Glossary other) {
+        Map<String, String> both = new HashMap<>(sentences);
+        both.putAll(other.sentences);
+        return new Glossary(Map.copyOf(both));
+    }
+
+    /** The sentence with exactly this key. */
+    public Optional<String> about(String key) {
+        return Optional.ofNullable(sentences.get(key));
     }
 
     /**

@@ -31,7 +31,17 @@ public final class OpenApi {
             is sent again with the same id is not executed twice while the id is remembered: for
             ever for money, as long as its event for a score, and for the topic's retention in the
             queue. A later version may add members to answers, so a client should ignore those
-            that it does not know.""";
+            that it does not know.
+
+            An `Idempotency-Key` belongs to its tenant, end user, method and path, and to the prefixes
+            of the sender's grants. Two requests are the same if their query, `If-Match` and body are,
+            apart from spacing and the order of members. Routes that are safe to repeat ignore the key:
+            queries, the renewal of a token, the handover of a node, and routes without credentials.
+
+            Most cursors carry the filters of their first page, and refuse other filters with 400. Any
+            `limit` may go with a cursor. `HEAD` works wherever `GET` does, and an answer with an `ETag`
+            supports `If-None-Match`. Outside metrics and alerts, a write that does not list `If-Match`
+            refuses it and `If-None-Match` with 400. The body of a `PUT` may repeat the ids of its path.""";
 
     private final ObjectNode root = Schemas.object();
     private final ObjectNode paths;

@@ -112,7 +112,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
             header(operation, "Idempotency-Key", each).put("type", "string");
         }
         if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
-            String tags = "Alternative to if_match: the ETag that the document must still have.";
+            String tags = "Alternative to if_match: the ETag that the document must still have, or * for any.";
             header(operation, "If-Match", tags).put("type", "string");
             String none = "With *, the write happens only if the document does not exist.";
             header(operation, "If-None-Match", none).put("type", "string");

@@ -6,10 +6,11 @@ import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Fills in missing descriptions of schema members from the owning feature's glossary. */
+/** Fills in missing descriptions of members and parameters, and the details of routes, from the glossaries. */
 final class Sentences {
     private static final Glossary COMMON = Glossary.of("""
                     account_id: The account.
@@ -31,6 +32,11 @@ final class Sentences {
                     results: The results, in the order of the items.
                     retry: The way to try again.
                     status: The outcome of the item.
+                    ?consistency: How fresh the read is: session sees at least position, strong every acknowledged \
+                    write, and eventual whatever the node has.
+                    ?cursor: The next_cursor of the previous page.
+                    ?if_match: The ETag that the document must still have.
+                    ?position: The position of an earlier answer, which the read must see.
                     """);
 
     private final Map<String, Glossary> byName = new HashMap<>();
@@ -49,13 +55,34 @@ final class Sentences {
     void complete(ObjectNode root) {
         JsonNode schemas = root.path("components").path("schemas");
         schemas.properties().forEach(one -> complete(one.getKey(), one.getKey(), one.getValue()));
-        for (JsonNode path : root.path("paths")) {
-            for (JsonNode operation : path) {
+        // A route is unique in the document, and not every tag is a feature.
+        Glossary routes = byName.values().stream().distinct().reduce(NodeGlossary.GLOSSARY, Glossary::and);
+        for (Map.Entry<String, JsonNode> path : root.path("paths").properties()) {
+            for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
+                ObjectNode operation = (ObjectNode) method.getValue();
                 String tag = operation.path("tags").path(0).asText();
+                explain(tag, method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(), operation, routes);
                 String name = operation.path("operationId").asText();
                 for (JsonNode body : operation.path("requestBody").path("content")) {
                     complete(tag, name, body.path("schema"));
                 }
+            }
+        }
+    }
+
+    private void explain(String owner, String route, ObjectNode operation, Glossary routes) {
+        String rights = operation.has("description")
+                ? "\n\n" + operation.get("description").asText()
+                : "";
+        routes.about(route).ifPresent(text -> operation.put("description", text + rights));
+        for (JsonNode parameter : operation.path("parameters")) {
+            if (parameter.path("in").asText().equals("query")
+                    && !parameter.path("schema").has("description")) {
+                String name = "?" + parameter.path("name").asText();
+                routes.about(route + name)
+                        .or(() -> byName.getOrDefault(owner, Glossary.EMPTY).about(name))
+                        .or(() -> COMMON.about(name))
+                        .ifPresent(text -> ((ObjectNode) parameter).put("description", text));
             }
         }
     }
