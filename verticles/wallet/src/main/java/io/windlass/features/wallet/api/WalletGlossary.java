@@ -7,9 +7,11 @@ public final class WalletGlossary {
     public static final Glossary GLOSSARY = Glossary.of("""
                     account_id: The id of the account.
                     accounts: How many accounts have this currency.
-                    affinity: Required to open an account whose id has a colon: ids with the \
-                    same text before it share a partition if it is true, and spread if it is false.
-                    amount: The money that is moved, as a decimal text.
+                    affinity: Required to open an account whose id has a colon: ids with the same text before it \
+                    share a partition if it is true, and spread if it is false. The prefixes hotel and payments \
+                    always have affinity.
+                    amount: The money that is moved, as a decimal text. Only zeros may follow the decimal places of \
+                    the currency.
                     at: The time of the balance.
                     at_position: The position of the newest event that counts.
                     at_time: The time at which the account is shown.
@@ -56,7 +58,8 @@ public final class WalletGlossary {
                     kind: A customer's account, one that stands for the world outside, or one of \
                     the house. Of a payment or a row: its business kind.
                     last_error: The reason why the step has to be tried again.
-                    last_position: The position of the newest event that changed the account.
+                    last_position: The position of the newest event that changed the account; if it is striped, in \
+                    its home partition.
                     leg: The index of a leg in its group, from 0; 0 for a single payment.
                     legs: The transfers and the steps of holds, in their order.
                     metadata: Texts of your own that are kept with it.
@@ -92,7 +95,9 @@ public final class WalletGlossary {
                     a step.
                     status: The outcome so far.
                     strategy: The protocol for accounts in different partitions.
-                    striped: False opens an external or system account in one partition only.
+                    striped: False opens an external or system account in one partition only. With several \
+                    partitions, a later PUT that contradicts the choice gets 409, unless a split has made it; \
+                    stripes in the answer shows the state.
                     stripes: The number of partitions that a striped account has a part in.
                     sum: The sum of all posted balances, which is nothing.
                     sums: The balances of the accounts, added up for each currency.
@@ -115,6 +120,91 @@ public final class WalletGlossary {
                     accounts have changed.
                     CurrenciesCurrency.code: The code of the currency.
                     CurrenciesCurrency.status: Whether new accounts can be opened in it.
+                    Accounts.accounts: The accounts.
+                    AccountExplainEvent.direction: Whether the account pays (debit) or receives (credit).
+                    AccountExplainEvent.kind: opening, transfer, capture or reversal.
+                    Transfer.amount: The money that was moved; of a group, the total of from_account.
+                    Transfer.to_account: The receiver; of a group, that of the first leg of from_account.
+                    Transfers.transfers: The movements, a row for each leg.
+                    ?at_position: Shows the account as of this position of its partition, or of any partition if it \
+                    is striped. A position in the future is refused.
+                    ?at_time: Leaves out everything that was booked after this time.
+                    ?cut: Shows the state at this cut, which has a position for each partition.
+                    ?from_account: The payer, to which the id is scoped; of a group, any payer.
+                    ?hold_id: Selects the capture of this hold, if several payments have the id.
+                    ?kind: Selects the transfer or the capture, if several payments have the id.
+                    ?prefix: The beginning of the ids of the accounts.
+                    ?to_account: The receiver. Without it, the node asks all partitions for the transfer of a \
+                    striped payer.
+                    PUT /v1/accounts/{account_id}: Repeating the request returns the account as it is now, even if \
+                    it is closed.
+                    POST /v1/accounts/{account_id}/freeze: The event account.frozen has the reason.
+                    POST /v1/accounts/{account_id}/close: The stripes of a striped account must add up to zero, and \
+                    are frozen while they are added up.
+                    POST /v1/accounts/{account_id}/make-customer: It gets 409 with a reason if the account is \
+                    striped, or below zero with its holds. Past trial balances keep the old kind; past events show \
+                    the new one, except account.opened.
+                    GET /v1/accounts: The list goes partition by partition.
+                    GET /v1/accounts/{account_id}/balance: With value_date, the members version, position and time \
+                    are those of the present.
+                    GET /v1/accounts/{account_id}/statement: A group has a row for each leg. A cursor never expires, \
+                    and keeps the period of its first page. By value date, the rows of one day are in the order of \
+                    their booking.
+                    GET /v1/accounts/{account_id}/statement?from: The start of the period.
+                    GET /v1/accounts/{account_id}/statement?to: The end of the period.
+                    GET /v1/accounts/{account_id}/statement?order: asc, the default, begins with the oldest row.
+                    GET /v1/events: The data of transfer.succeeded has transaction_id, from_account, to_account, \
+                    amount, currency, leg, reverses, hold_id, description, metadata and value_date. That of \
+                    transfer.rejected has the code, and that of transfer.withdrawn the transaction_id and the first \
+                    from_account. Between its own events, a hold is reduced by each transfer with its hold_id.
+                    GET /v1/events?from: Begins after this cut; now skips all past events.
+                    GET /v1/events?types: Event types, separated by commas.
+                    GET /v1/events?account_id: Only the events that changed this account. Of a group, a key with a \
+                    prefix sees the legs that touch its accounts.
+                    GET /v1/audit/journal: Each leg of a group is an entry, or two through %transit across \
+                    partitions. In ids, characters other than letters, digits and `._@-` are percent-encoded, and a \
+                    description follows the id after a vertical bar. A transfer with a value date has that date, and \
+                    its booking time in the tag booked.
+                    GET /v1/audit/journal?to: Ends the journal at this cut.
+                    GET /v1/audit/trial-balance: It covers the tenant of the key. Each stripe counts as one of the \
+                    accounts of its partition.
+                    POST /v1/wallet/balance-transfer: An alias of POST /v1/transfers, with which it shares the keys \
+                    of Idempotency-Key.
+                    POST /v1/transfers: A retry may differ in wait, strategy and the last zeros of amount, but not \
+                    in description or metadata. After a 503 the id of a striped payer may be claimed already, so \
+                    repeat the same request.
+                    GET /v1/transfers: A filter that you send replaces that of the cursor.
+                    GET /v1/transfers?account_id: The movements of this account; without status, those that \
+                    succeeded.
+                    GET /v1/transfers?transaction_id: The transfers with this id, of any payer. It tries each \
+                    account, so prefer reference among millions.
+                    GET /v1/transfers?from: Only those at this time or later.
+                    GET /v1/transfers?to: Only those before this time.
+                    GET /v1/transfers?reference: The payments with this reference and their refunds, each with the \
+                    sum reversed so far. In JSON, holds has its holds, which count towards limit.
+                    POST /v1/transfers/batch: With Idempotency-Key, an item without an id gets `KEY~TAG~N`: TAG is a \
+                    hash of the item and N counts equal items, so a retry may change their order. Transfers in \
+                    NDJSON need ids of their own. To repeat only the items that got 503, send them in their order \
+                    and without the Idempotency-Key.
+                    POST /v1/transfers/dated-batch: It shares the keys of Idempotency-Key with POST \
+                    /v1/transfers/batch.
+                    POST /v1/transfers/{transfer_id}/reverse: Without amount it reverses all that remains; an amount \
+                    of null is refused. Some parts in legs may be 0.00. The reversal numbers its own legs from 0, \
+                    and begins with the last of the original. To refund a transfer again whose reversal was \
+                    reversed, reverse that second reversal.
+                    GET /v1/holds?account_id: Only the holds of this payer.
+                    POST /v1/holds: The transaction_id becomes the hold_id. After the expiry a capture gets \
+                    hold-expired, and the money is available within a second.
+                    POST /v1/holds/{hold_id}/capture: Without amount it takes the remainder; an amount of null is \
+                    refused. An id captures a hold once, alone or in a group.
+                    POST /v1/transfers/group: A retry must have the legs in the same order. Across partitions, the \
+                    failed leg of a refusal need not be the first that would fail. A group with holds reads its legs \
+                    after the commit, and answers without them if that fails. A leg that gets nothing of a divided \
+                    amount cannot be reversed, and the others keep their indexes. A group that captures holds with \
+                    different references needs a reference of its own. A capture gets destination-not-found if \
+                    neither it nor its hold has a to_account, and currency-mismatch if its amount has more decimal \
+                    places than the currency. hold-id-used means that the payer has used that id for a hold, a \
+                    transfer or a group.
                     """);
 
     private WalletGlossary() {}

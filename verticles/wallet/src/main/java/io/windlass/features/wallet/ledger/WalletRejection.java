@@ -86,7 +86,7 @@ public enum WalletRejection implements Rejection {
     /** A leg places a hold under an id that its payer has used already. */
     HOLD_ID_USED(1038, 422, Retry.NEW_ID, "The hold id is already in use"),
     /** A leg needs a hold that another unfinished request is changing. */
-    HOLD_IN_USE(1039, 422, Retry.NEW_ID, "Another request is changing the hold");
+    HOLD_IN_USE(1039, 422, Retry.NEW_ID, "Another request is changing the hold: send the group with a new id");
 
     private static final int LOGGED = 1_024;
     private static final int LOGGED_MAX = 1_039;
