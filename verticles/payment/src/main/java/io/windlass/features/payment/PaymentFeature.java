@@ -77,6 +77,7 @@ import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.feature.RestoreAwareFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
@@ -281,6 +282,11 @@ public final class PaymentFeature
     @Override
     public List<? extends Rejection> rejections() {
         return PaymentRejection.all();
+    }
+
+    @Override
+    public Glossary glossary() {
+        return PaymentGlossary.GLOSSARY;
     }
 
     @Override

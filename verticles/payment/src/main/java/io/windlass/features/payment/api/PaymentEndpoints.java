@@ -81,7 +81,7 @@ public final class PaymentEndpoints {
                             NewRequests.Cancellation.class,
                             Payout.Shown.class,
                             (made, request) -> Read.<Command<Payments>>good(made.command())),
-            CONDITIONS.guard(post(755, SELLER + "/terms", OPERATE, "Keeps a seller on the terms of 0.4.0, or ends that")
+            CONDITIONS.guard(post(755, SELLER + "/terms", OPERATE, "Keeps a seller on the older terms, or ends that")
                     .submits(SellerCommand.SetTerms.class, Seller.Shown.class)),
             CONDITIONS.guard(post(739, SELLER + "/schedule", OPERATE, "Sets the schedule of a seller's payouts")
                     .submits(SellerCommand.SchedulePayouts.class, Seller.Shown.class)),

@@ -27,7 +27,7 @@ final class SellerBalances {
             String currency,
 
             @Property(
-                    value = "Its start, if a step of payments since format 5 has caused it.",
+                    value = "Its start, if a step of payments has recorded it.",
                     example = "2027-01-01T09:00:00.000000000Z")
             Optional<Long> dueSinceNanos,
 

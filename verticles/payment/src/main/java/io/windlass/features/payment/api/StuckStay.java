@@ -25,10 +25,7 @@ public record StuckStay(
 
         @Property(value = "The currency.", example = "USD") String currency,
 
-        @Property(
-                value = "Its start, unless that was before format 5.",
-                example = "2027-01-01T09:00:00Z",
-                omitted = true)
+        @Property(value = "Its start, if that is known.", example = "2027-01-01T09:00:00Z", omitted = true)
         Optional<String> dueSince) {
 
     /** A page of the hotels' list, and its last id if further pages follow. */

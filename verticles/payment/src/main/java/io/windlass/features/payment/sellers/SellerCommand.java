@@ -118,7 +118,7 @@ public sealed interface SellerCommand extends PaymentCommand {
             Seller.Id id,
 
             @Property(
-                    value = "With 0.4.0, stays that accounts pay have no fee and ignore /close,"
+                    value = "On the older terms, stays that accounts pay have no fee and ignore /close,"
                             + " and delay_days delays only the schedule.",
                     example = Seller.OLDER_TERMS,
                     pattern = "^(0[.]4[.]0|current)$")

@@ -108,7 +108,7 @@ public record Seller(
             @Since(4) @Property(value = "The schedule of its payouts.", omitted = true)
             Optional<PayoutSchedule.Timing> schedule,
 
-            @Since(6) @Property(value = "The release whose terms it keeps.", example = OLDER_TERMS, omitted = true)
+            @Since(6) @Property(value = "The older terms, if it keeps them.", example = OLDER_TERMS, omitted = true)
             Optional<String> terms)
             implements RecordDocument {}
 
