@@ -45,6 +45,29 @@ public final class HotelGlossary {
                     transaction_id: The id of the transfer that paid it.
                     user: The end user who owns the reservation.
                     HotelInventoryAnswer.nights: The number of nights that were changed.
+                    ?dry_run: Only shows the refund.
+                    PUT /v1/hotels/{hotel_id}: An empty cancellation restores the default, as null does.
+                    POST /v1/hotels/{hotel_id}/inventory: The members that a change omits keep their values.
+                    POST /v1/reservations/draft: Each end user has separate idempotency keys.
+                    POST /v1/reservations: Of simultaneous payments from an account, one gets 201 and the others \
+                    200. Requests to pay by card share one checkout page. If the card was charged first, an account \
+                    is not debited; a later charge is refunded. Each payment keeps the rate of commission of its \
+                    day. An account of payments can neither pay a stay nor get its refund.
+                    GET /v1/reservations/stuck: It also has the stays whose guest owes money after a failed debit, a \
+                    chargeback or a voided credit.
+                    POST /v1/reservations/{reservation_id}/change: A guest who has checked in keeps check_in. \
+                    Restrictions apply only to what changes, and drafts change for free. Rooms that go are cancelled \
+                    newest first. A room that moves to another type keeps its policy. A room that gets the deadlines \
+                    of a new booking keeps its price, and its policy if that never refunds less. Without a coming \
+                    night, other rooms or rates get stay-ended. After a check-out or a no-show, further nights or \
+                    rooms need a check-in first. A pending change is dropped by another change, the end of the stay, \
+                    or a check-in that contradicts it.
+                    POST /v1/reservations/{reservation_id}/credits: The guest keeps the credit through changes. A \
+                    refund that was made elsewhere shows as a credit of the kind refund.
+                    POST /v1/reservations/{reservation_id}/credits/{credit_id}/void: The refund of the credit stops \
+                    if it still waits or has failed.
+                    POST /v1/reservations/{reservation_id}/end-debt: The waiver becomes a line of the folio. A stuck \
+                    refund or commission cannot be waived, and gets 400.
                     """);
 
     private HotelGlossary() {}

@@ -50,7 +50,7 @@ public enum HotelRejection implements Rejection {
     /** The user has reached {@link UnpaidRooms#MAX}. */
     TOO_MANY_UNPAID_ROOMS(1_623, 409, Retry.LATER, "A user holds at most 10 unpaid rooms of a hotel: pay or cancel"),
     /** Format 3 does not record whether an account had paid a stay that was cancelled without a refund. */
-    PAYMENT_UNKNOWN(1_626, 409, Retry.NEVER, "An earlier version cancelled the stay: refund it by a transfer"),
+    PAYMENT_UNKNOWN(1_626, 409, Retry.NEVER, "The stay has no record of its payment: refund it by a transfer"),
     /** The stay has no credit with this id. */
     CREDIT_NOT_FOUND(1_627, 404, Retry.NEVER, "The reservation has no such credit");
 
