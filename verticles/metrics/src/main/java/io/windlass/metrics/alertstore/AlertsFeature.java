@@ -95,7 +95,8 @@ public final class AlertsFeature implements PublishingFeature<Alerts>, Documente
 
     @Override
     public Glossary glossary() {
-        return RecordGlossary.of(AlertsQuestion.Page.class, AlertsEvent.Changed.class);
+        return RecordGlossary.of(AlertsQuestion.Page.class, AlertsEvent.Changed.class)
+                .and(MetricsGlossary.GLOSSARY);
     }
 
     @Override
