@@ -28,6 +28,13 @@ final class FriendsGlossary {
                     user: The id of the user.
                     users: The users, by id.
                     user_id: The id of the user.
+                    ?miles: The radius; 5 by default.
+                    POST /v1/locations: A negative or null accuracy_m counts as unknown.
+                    GET /v1/friends/live: Sending a location needs the right to write. A node that stops closes the \
+                    WebSocket with the code 1012 and a retry delay.
+                    POST /v1/users/{user_id}/friends/{friend_id}/share: It sets only the user's side, whoever sends \
+                    it. After an expiry, expires_at alone leaves the precision off.
+                    GET /v1/users/{user_id}/locations: A new replica answers 503 until it has fetched the history.
                     """);
 
     private FriendsGlossary() {}

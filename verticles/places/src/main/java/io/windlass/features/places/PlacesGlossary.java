@@ -29,6 +29,9 @@ final class PlacesGlossary {
                     west: The western edge in degrees.
                     SearchNearbyExplainCell.businesses: How many businesses lie in the cell.
                     postBusinessesBatch.businesses: The businesses to add, in this order.
+                    PUT /v1/businesses/{business_id}: It takes the answer of a GET as its body. Without category, \
+                    the first of categories is the main one.
+                    GET /v1/businesses/{business_id}/hours: A night is divided at midnight.
                     """);
 
     private PlacesGlossary() {}

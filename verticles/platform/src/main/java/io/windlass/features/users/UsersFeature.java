@@ -6,12 +6,14 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.RevokingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.UserDataFeature;
+import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -31,7 +33,13 @@ public final class UsersFeature
                 SplittableFeature<Users>,
                 SharingFeature<Users>,
                 RevokingFeature<Users>,
-                UserDataFeature<Users> {
+                UserDataFeature<Users>,
+                DocumentedFeature<Users> {
+    @Override
+    public Glossary glossary() {
+        return UsersGlossary.GLOSSARY;
+    }
+
     @Override
     public String name() {
         return "users";

@@ -13,6 +13,7 @@ import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.ports.Sealing;
 import io.windlass.kernel.record.MessageTypes;
@@ -95,6 +96,11 @@ public final class WebhooksFeature
     @Override
     public List<Rejection> rejections() {
         return Preconditions.withRefusal(WebhooksRejection.values());
+    }
+
+    @Override
+    public Glossary glossary() {
+        return WebhooksGlossary.GLOSSARY;
     }
 
     @Override

@@ -35,8 +35,9 @@ public final class LeaderboardGlossary {
                     ranges: For partition range, the scores at which a new range begins.
                     rank: The rank, counted from 1.
                     reason: The reason for the revocation, for the audit trail.
-                    reset: The times at which a new season begins, as a cron expression; null for \
-                    never.
+                    reset: The times at which a new season begins, as a cron expression; null for never. Answers \
+                    show names as numbers, and a step such as 0/15 as 0-59/15. If daylight saving time skips a time, \
+                    the season ends when the clocks jump.
                     revoked_at: The time when the scores were revoked.
                     score: The points. They may have a fraction if the leaderboard has decimals.
                     scores: The reports, decided in this order.
@@ -49,6 +50,23 @@ public final class LeaderboardGlossary {
                     total: The number of users with a score.
                     user: The id of the user.
                     users: The ids of the users to look up.
+                    ?season: The number of the season; by default the running one.
+                    ?n: The number of neighbours on each side.
+                    POST /v1/leaderboards/{id}/scores: A report without season counts for the running one. One that \
+                    names a season whose grace is over gets season-closed, and counts nowhere.
+                    POST /v1/leaderboards/{id}/scores/batch: With Idempotency-Key, an item without an id gets \
+                    `KEY~TAG~N`: TAG is a hash of the item and N counts equal items, so a retry may change their \
+                    order.
+                    POST /v1/leaderboards/{id}/users/{user}/revoke: A score has no history from before a Redis \
+                    command has copied it, or has given its key more decimals. A revocation that reaches back so far \
+                    gets score-was-copied.
+                    PUT /v1/leaderboards/{id}/settings: null removes a mark. With readable_by_tokens false, tokens \
+                    get 403, their lists omit the leaderboard, and their open streams send deleted.
+                    DELETE /v1/leaderboards/{id}/seasons/{season}: The other seasons keep their numbers.
+                    DELETE /v1/users/{user_id}/scores: The answer to a token names only the leaderboards that it may \
+                    read.
+                    GET /v1/players: It has the players of current seasons, and the names of earlier ones. The list \
+                    has no order, and its pages may repeat a player while scores are removed.
                     """);
 
     private LeaderboardGlossary() {}

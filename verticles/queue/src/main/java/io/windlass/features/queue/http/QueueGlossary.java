@@ -32,6 +32,23 @@ public final class QueueGlossary {
                     topic: The name of the topic.
                     topics: The topics.
                     value: The content of the message.
+                    POST /v1/topics/{topic}/messages: header_list takes binary, repeated or null headers, such as \
+                    `[{"name":"n","value":"yA==","encoding":"base64"}]`. Readers get that list whenever headers \
+                    cannot represent them exactly. The result of a delayed message has the offset null.
+                    POST /v1/groups/{group}/poll: After a restart or a change of the leader, the 10 seconds in which \
+                    a member must poll start again. A message that is too large for HTTP becomes a dead letter at \
+                    once; a poll without other messages then gets 413 with its topic, partition and offset. A \
+                    negative offset that a Kafka client has committed counts as earliest, and -1 as latest.
+                    POST /v1/groups/{group}/leave: It also gives back the messages of a member that was removed for \
+                    its silence. It gets 404 if the group has neither that member nor messages of it.
+                    GET /v1/groups: The list is always strong, and takes no consistency.
+                    GET /v1/groups/{group}: As in Kafka, the lag includes the offsets of aborted and compacted \
+                    messages. A partition in which a group of Kafka's consumers has no committed offset has no lag.
+                    GET /v1/topics/{topic}/dead-letters: A message that is too large for HTTP shows its key and \
+                    size, but no value or headers: read it with a Kafka client, or give batches more memory and \
+                    redrive it. A dead letter disappears when its group is moved back and reads the message again.
+                    DELETE /v1/topics/{topic}: It also frees the message ids, and the offsets that groups have in \
+                    the topic.
                     """);
 
     private QueueGlossary() {}
