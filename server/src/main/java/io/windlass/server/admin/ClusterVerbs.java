@@ -74,7 +74,9 @@ public final class ClusterVerbs extends Subcommand {
             name = "init",
             description = {
                 "Makes this host the first node of a cluster, with the data that it has.",
-                "Creates an authority and an owner's key, and prints the command for each other host."
+                "Creates an authority and an owner's key, and prints the command for each other host.",
+                "Keeps the old settings in a file that ends in .before-cluster.",
+                "Refuses data of a group whose systems are all switched off, which no node would copy."
             })
     void init(
             @Parameters(arity = "3..*", paramLabel = "[NAME=]HOST[:PORT]", description = "the nodes, this one first")
@@ -118,7 +120,8 @@ public final class ClusterVerbs extends Subcommand {
     @Command(name = "join", description = "Makes this host a node of a cluster, or renews its certificate.")
     void join(
             @Parameters(paramLabel = "TOKEN", description = "of init or invite, or a file that has it") String text,
-            @Option(names = "--fresh", description = "move earlier data aside") boolean isFresh,
+            @Option(names = "--fresh", description = "move earlier data into ~before-cluster in the data directory")
+                    boolean isFresh,
             @Mixin HostSetup.HostOptions options)
             throws IOException {
         JoinToken token = JoinToken.read(text);

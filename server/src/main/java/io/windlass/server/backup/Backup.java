@@ -35,7 +35,11 @@ import picocli.CommandLine.Option;
         description = {
             "Copies the data of a node or its cluster, or lists or verifies backups.",
             "A PLACE is a directory or s3://bucket/prefix. A bucket is a repository, whose backups",
-            "share what they have in common; so is a directory that --incremental has begun."
+            "share what they have in common; so is a directory that --incremental has begun.",
+            "A stopped node must hold all partitions, and cannot start during its backup.",
+            "A backup that needs a damaged file deletes no older one. If only samples or location",
+            "histories are damaged, it is still made. One that was killed leaves DIR~new:",
+            "remove that before you use the name again."
         })
 public final class Backup extends Subcommand {
     private static final Duration PRUNE_PATIENCE = Duration.ofMinutes(4);
@@ -58,7 +62,11 @@ public final class Backup extends Subcommand {
     @Option(names = "--verify", paramLabel = "PLACE", description = "reads and checks every byte")
     private Optional<String> verified = Optional.empty();
 
-    @Option(names = "--delete", paramLabel = "PLACE", description = "deletes the backup --id")
+    @Option(
+            names = "--delete",
+            paramLabel = "PLACE",
+            description = "deletes the backup --id. Its data stays while another backup needs it or is"
+                    + " running; a killed one counts as running for three minutes")
     private Optional<String> deleted = Optional.empty();
 
     @Option(names = "--id", paramLabel = "ID", description = "with --verify or --delete: one backup of a repository")

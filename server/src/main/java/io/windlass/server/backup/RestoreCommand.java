@@ -31,7 +31,9 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Brings a backup into an empty data directory.",
-            "For a cluster, restore one node, and start all others with empty directories."
+            "For a cluster, restore one node, and start all others with empty directories.",
+            "It prints the time of each group, such as money_moment, and as backup_moment that of",
+            "samples and location histories. No node starts on an interrupted restore."
         })
 public final class RestoreCommand extends Subcommand {
     @Option(

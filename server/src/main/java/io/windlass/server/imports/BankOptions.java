@@ -35,7 +35,8 @@ public final class BankOptions {
             description = "the column for a role, by its name or number; ROLE= reads none."
                     + " Roles: date, amount, debit, credit, side, fee, net, balance,"
                     + " status,"
-                    + " currency, party, description, reference, id, from, to")
+                    + " currency, party, description, reference, id, from, to."
+                    + " Name fee if no net amount or balance shows whether that column is charged")
     Map<BankHeading.Column, String> columns = new EnumMap<>(BankHeading.Column.class);
 
     @Option(
@@ -77,7 +78,8 @@ public final class BankOptions {
     @Option(
             names = "--same-id",
             paramLabel = "KNOWN|NEW",
-            description = "whether a row that resembles another one, or has its id, is the same payment")
+            description = "whether a row that resembles another one, or has its id, is the same payment;"
+                    + " NEW also books reworded rows that the balances show as known")
     Optional<SameId> sameId = Optional.empty();
 
     @Option(names = "--stop-at-gap", description = "book nothing if the bank's balances do not join earlier statements")

@@ -30,8 +30,13 @@ import picocli.CommandLine.Spec;
         description = {
             "Imports a file into a node; a second import of it changes nothing.",
             "Money: a journal of hledger or ledger, camt.053, OFX, MT940, or CSV as banks,",
-            "PayPal, Stripe and Wise export it.",
-            "Businesses: CSV with a heading, GeoJSON, JSON, or XML of OpenStreetMap.",
+            "PayPal, Stripe and Wise export it. A row that was refused earlier is tried again.",
+            "A transfer keeps the bank's balance after it as bank_balance in its metadata. OFX has",
+            "balances if its LEDGERBAL is not zero, and not dated after DTEND. A journal's assertions",
+            "are checked against its own entries; a posting with another date than its entry is refused.",
+            "Businesses: CSV with a heading, GeoJSON, JSON, or XML of OpenStreetMap. Exact",
+            "repetitions and nameless elements of OpenStreetMap are skipped. The parts of an address",
+            "are joined in the order of its country.",
             "Metrics: prometheus.yml, alertmanager.yml and the URL of a Prometheus, whose",
             "history is copied; any of the three.",
             "The key needs write, and for money and metrics also read and operate."
