@@ -56,8 +56,8 @@ jwt:                # JWTs of an identity provider as tokens of end users
   tenant: 0         # the tenant of these users
 
 access:
-  legacy: auto      # auto: in a data directory of an earlier release, every tenant can run the cluster and
-                    # scrape files and private addresses; off: only tenant 0 can
+  legacy: auto      # off: only tenant 0 can run the cluster and scrape files and private addresses;
+                    # auto: off for new data, else see Upgrading
 
 secrets:
   keys: ""          # keys that seal stored secrets, best as secrets.keys.file; the first seals, all open; empty: none
@@ -65,15 +65,16 @@ secrets:
 hotel:
   pay:
     unowned: auto   # on: any user's token can pay a draft that has no user; off: only a key can;
-                    # auto: on for data that comes straight from 0.3.0
+                    # auto: off for new data, else see Upgrading
 
 outbound:           # webhooks, receivers, risk checks, scrapes and forwarding
   networks: []      # private and link-local ranges that all tenants may reach, such as 10.1.0.0/16
-  proxy: ""         # an HTTP proxy, such as http://user:password@proxy:3128
+  proxy: ""         # an HTTP proxy, such as http://user:password@proxy:3128; for other tenants than 0
+                    # it gets the checked address in place of the name
   direct: [localhost, 127.0.0.1, "::1"]   # hosts that are called without it; .example.org: its subdomains
   authority: ""     # a PEM file of certificate authorities, trusted beside those of the JVM
   directories: auto # the directories whose files scrape jobs and receivers may name, such as [/etc/prometheus];
-                    # auto: none, but all in a data directory of 0.3.0 or earlier
+                    # auto: none for new data, else see Upgrading
 
 binary:
   port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port; off: disabled
@@ -88,7 +89,7 @@ queue:
   backend: embedded # kafka: the HTTP API serves the topics of kafka.servers
   poll:
     ahead: auto     # on: an HTTP member gets later messages of its partition before it acknowledges earlier ones;
-                    # off: it waits; auto: on for consumer groups that come from 0.4.0 or earlier
+                    # off: it waits; auto: off for new consumer groups, else see Upgrading
   transaction:
     seconds: 900    # the longest transaction.timeout.ms of a producer, as transaction.max.timeout.ms in Kafka
 
@@ -175,7 +176,7 @@ peers:              # the Raft cluster; conf/cluster.yaml is an example with thr
   nodes: []         # all nodes, this one included, as name=host:port; empty: standalone
   name: windlass    # the cluster name; a node with another name is rejected
   listen: ""        # the host or host:port to listen on, such as 0.0.0.0 in a container or behind NAT;
-                    # empty: this node's address in peers.nodes, once its name resolves
+                    # empty: this node's address in peers.nodes, once its name resolves, within five minutes
   replicas: 0       # the copies of each partition, 1 to 7, the same on all nodes, of which there may be 64;
                     # 0: a copy on each of at most 7 nodes. A change takes effect with the next rebalance
   rebalance:
@@ -185,7 +186,7 @@ peers:              # the Raft cluster; conf/cluster.yaml is an example with thr
     key: ""         # the private key of the certificate, a PEM file
     authority: ""   # the authority that signs the certificates of all nodes, a PEM file
     names: auto     # the nodes whose certificates must name them: all, newcomers, or warn for none.
-                    # auto: newcomers, but warn in a data directory of an earlier version
+                    # auto: newcomers for new data, else see Upgrading
   timeout:
     millis: 500     # the silence after which a leader is replaced, 300 to 30000, the same on all nodes;
                     # at least ten round trips
@@ -214,8 +215,7 @@ groups:
     partitions: 1   # partitions for leaderboards, each in one partition, at the first write; a split doubles them
     layout: together # a tenant's Redis keys and single leaderboards share a partition; spread: they use all, as in
                     # Redis Cluster. The data keeps its first layout for ever
-    days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
-                    # that an earlier version created
+    days: auto      # retention of the log; 0: unlimited. auto: 30 for new data, else see Upgrading
     writes: direct  # direct, buffered or mapped, as groups.money.writes
   queue:
     partitions: 1   # logs of the message queue, over which topics spread, at the first write; a split doubles them
@@ -232,7 +232,7 @@ log:
                        # auto: 256 MiB, but 16 MiB with a heap below 448 MiB
   archive:
     days: auto         # the age at which segments of money are compressed into data.dir/archive; 0: at
-                       # once; or never. auto: 7, but never in a data directory of an earlier version
+                       # once; or never. auto: 7 for new data, else see Upgrading
     store: ""          # s3://bucket/prefix: archived segments and daily snapshots move there; empty: they stay
     cache: 1073741824  # bytes on the disk for what was read from there; at least 64 MiB
   scrub:
@@ -241,7 +241,8 @@ log:
 backup:
   to: ""          # s3://bucket/prefix or a directory: the repository of scheduled backups; empty: none
   minutes: 1440   # the time between two scheduled backups; 0: none are scheduled
-  keep: 7         # the number of this cluster's backups that stay after a scheduled one; 0: all
+  keep: 7         # the number of this cluster's backups that stay after a scheduled one; 0: all. One that
+                  # log shipping has started is kept in addition, until the next scheduled one
   log:
     seconds: 0    # ships the logs to the newest backup this often, up to 60; 0: never
 
