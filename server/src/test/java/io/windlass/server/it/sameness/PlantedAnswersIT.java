@@ -28,21 +28,21 @@ class PlantedAnswersIT {
     private Path directory;
 
     @Test
-    void aBuyerPaysForTheCouponOfThePlatform() throws IOException {
+    void anOrderWithACouponOfThePlatformIsRefused() throws IOException {
         SourceMutant mutant = new SourceMutant(
                 "verticles/wallet/src/main/java/io/windlass/features/wallet/api/MoneyFlow.java",
                 "paying.contains(payer(leg)) || isCoupon(leg)",
                 "paying.contains(payer(leg))");
 
-        assertFound(mutant, "wallet", "buyer\\d+.*\\s+member: +/body/\\S*(amount|balance)");
+        assertFound(mutant, "wallet", "buyer\\d+.*\\s+member: +/http\\s+release: 200\\s+build: +400");
     }
 
     @Test
     void aJobLosesAnAttemptWhenItsWorkerLeaves() throws IOException {
         SourceMutant mutant = new SourceMutant(
                 "verticles/queue/src/main/java/io/windlass/features/queue/state/Delivery.java",
-                "is(Stage.RETURNED) ? deliveries - 1 : deliveries",
-                "deliveries");
+                "is(Stage.RETURNED) ? attempt.number - 1 : attempt.number",
+                "attempt.number");
 
         assertFound(mutant, "queue", "/poll .*\\s+member: +/body/messages/0/delivery\\s+release: 1\\s+build: +2");
     }
