@@ -33,6 +33,7 @@ import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class PartitionedWallet {
     private int partitions;
     private int first = 1;
     private UnaryOperator<Command<Wallets>> sent = UnaryOperator.identity();
+    private long arrivalNanos;
     private boolean writesDetails = true;
     private Optional<SharedTable> oldCatalog = Optional.empty();
 
@@ -205,7 +207,7 @@ public final class PartitionedWallet {
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
         Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
-        return Conformance.checked(found, serve(found, request));
+        return Conformance.checked(found, serve(found, ((ReadRequest) request).arrivingAt(arrivalNanos)));
     }
 
     private Answer serve(Endpoint<Wallets> found, Request request) {
@@ -351,6 +353,11 @@ public final class PartitionedWallet {
             run.pass(time.toNanos());
             run.commitAll();
         }
+    }
+
+    /** Lets later requests arrive at this time, in place of 1970. */
+    public void arriveAt(Instant time) {
+        arrivalNanos = Duration.between(Instant.EPOCH, time).toNanos();
     }
 
     /** From now on the edge learns of no new striped account. */

@@ -23,6 +23,7 @@ public final class ReadRequest implements Request {
 
     private UserRoutes routes = UserRoutes.NONE;
     private int format = Integer.MAX_VALUE;
+    private long timeNanos;
 
     private ReadRequest(int tenant, SharedTable shared) {
         this.tenant = tenant;
@@ -84,7 +85,13 @@ public final class ReadRequest implements Request {
 
     @Override
     public long timeNanos() {
-        return 0;
+        return timeNanos;
+    }
+
+    /** Sets its arrival time, which is 0 by default. */
+    public Request arrivingAt(long nanos) {
+        timeNanos = nanos;
+        return this;
     }
 
     @Override

@@ -33,9 +33,7 @@ import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,8 +57,8 @@ final class ReversalDraft {
     private int partitions;
     private Optional<TransferOwner> owner = Optional.empty();
 
-    /** The day on which the original counts, once it has been found. */
-    private LocalDate originalDay = LocalDate.MIN;
+    /** Present once the original has been found. */
+    private Optional<ReversalDate> date = Optional.empty();
 
     private long originalNanos;
 
@@ -158,7 +156,8 @@ final class ReversalDraft {
         noteTime(transfer, paid.bookedAtNanos);
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
         return findOwners(List.of(transfer))
-                .then(() -> single(transfer, paid.money, reversed, reversal -> route(paid, reversal)));
+                .then(() -> date.orElseThrow()
+                        .run(() -> single(transfer, paid.money, reversed, reversal -> route(paid, reversal))));
     }
 
     private Step<Wallets, Answer> findOwners(List<Transfer> originals) {
@@ -215,7 +214,7 @@ final class ReversalDraft {
                     "no leg that has moved money has this index and receiver");
         }
         return findOwners(parts.stream().map(Transaction.Part::transfer).toList())
-                .then(() -> ofLegs(found, parts));
+                .then(() -> date.orElseThrow().run(() -> ofLegs(found, parts)));
     }
 
     private Step<Wallets, Answer> ofLegs(Transaction found, List<Transaction.Part> parts) {
@@ -250,10 +249,7 @@ final class ReversalDraft {
         Transfer reversal = back(
                 transfer,
                 ((Read.Good<Long>) units).value(),
-                Note.ofTransfer(request, List.of())
-                        .datedBy(request)
-                        .marked(marks)
-                        .reversing(Optional.of(reversed)));
+                dated(Note.ofTransfer(request, List.of())).marked(marks).reversing(Optional.of(reversed)));
         return submit(
                 List.of(reversal),
                 GuardedRequest.of(
@@ -284,7 +280,7 @@ final class ReversalDraft {
             Transaction.Part part = parts.get(i);
             long units = amountOf.apply(part);
             if (units > 0) {
-                Note note = legs.isEmpty() ? Note.of(request).datedBy(request).marked(marks) : Note.NONE;
+                Note note = legs.isEmpty() ? dated(Note.of(request)).marked(marks) : Note.NONE;
                 legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
         }
@@ -305,9 +301,11 @@ final class ReversalDraft {
 
     private void noteTime(Transfer payment, long bookedAtNanos) {
         originalNanos = bookedAtNanos;
-        originalDay = payment.note()
-                .valueDate()
-                .orElse(LocalDate.ofInstant(Instant.EPOCH.plusNanos(bookedAtNanos), ZoneOffset.UTC));
+        date = Optional.of(new ReversalDate(payment, bookedAtNanos, request.timeNanos()));
+    }
+
+    private Note dated(Note note) {
+        return date.orElseThrow().complete(note.datedBy(request));
     }
 
     private Step<Wallets, Answer> submit(List<Transfer> legs, Verb.Intent<Wallets> intent) {
@@ -318,6 +316,7 @@ final class ReversalDraft {
 
     /** Refuses a value date before that of the original, unless an earlier release has booked it. */
     private Step<Wallets, Answer> submitIfDated(Transfer first, Verb.Intent<Wallets> intent) {
+        LocalDate originalDay = date.orElseThrow().originalDay();
         if (first.note().valueDate().filter(originalDay::isAfter).isEmpty()) {
             return Plan.submit(intent);
         }

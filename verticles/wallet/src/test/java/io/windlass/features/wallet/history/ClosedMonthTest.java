@@ -15,7 +15,10 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.rule.CommandId;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +89,47 @@ class ClosedMonthTest {
                 "invalid-field value_date");
         has(wallet.call(REVERSE, refund, "transfer_id", "old", "value_date", "2020-02-28"), "invalid-field value_date");
         finish(REVERSE, refund, "transfer_id", "old", "value_date", OLD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aReversalWithoutADateCountsNoEarlierThanAnOriginalThatIsDatedAhead(int partitions) {
+        open(partitions);
+        wallet.transfer("now", "bank", in(1), "7");
+        Instant now =
+                Instant.parse(values("time", wallet.read(in(1), "/balance")).get(0));
+        wallet.arriveAt(now);
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        String ahead = today.plusDays(2).toString();
+        finish("POST /v1/transfers", order("striped", "bank", in(2), "7"), "value_date", ahead);
+        finish("POST /v1/transfers", order("across", in(1), in(2), "7"), "value_date", ahead);
+        finish(
+                "POST /v1/transfers/group",
+                Map.of("transaction_id", "group", "legs", List.of(leg(in(1), in(2)), leg(in(2), in(3)))),
+                "value_date",
+                ahead);
+        List<Map<String, Object>> refunds = List.of(
+                Map.of("transfer_id", "striped", "from_account", "bank", "transaction_id", "r1"),
+                Map.of("transfer_id", "across", "from_account", in(1), "transaction_id", "r2", "amount", "3"),
+                Map.of("transfer_id", "group", "from_account", in(1), "transaction_id", "r3"));
+        Supplier<String> before = () -> wallet.read(
+                        in(2), "/balance", "value_date", today.plusDays(1).toString())
+                + wallet.read(in(3), "/balance", "value_date", today.plusDays(1).toString());
+
+        refunds.forEach(refund -> finish(REVERSE, refund));
+
+        assertEquals(List.of("0.00", "0.00"), values("posted", before.get()));
+        has(wallet.read(in(2), "/balance", "value_date", ahead), "'posted':'4.00'");
+        List<String> answers =
+                refunds.stream().map(refund -> wallet.call(REVERSE, refund)).toList();
+        wallet.pass(Duration.ofDays(3));
+        wallet.arriveAt(now.plus(Duration.ofDays(3)));
+        assertEquals(
+                answers,
+                refunds.stream().map(refund -> wallet.call(REVERSE, refund)).toList());
+        has(wallet.call(REVERSE, refunds.get(1), "amount", "2"), "idempotency-mismatch");
+        finish(REVERSE, refunds.get(1), "transaction_id", "r4");
+        has(wallet.read(in(2), "/balance", "value_date", ahead), "'posted':'4.00'");
     }
 
     @Test
