@@ -268,6 +268,34 @@ class AccessIT {
     }
 
     @Test
+    void theTrailHasEachBatchThatNeedsOperate() {
+        Client clerk = node.key(15, "operate", "write");
+        clerk.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+        clerk.put("/v1/accounts/eve", Bodies.account("customer")).expect(201);
+        String dated = "/v1/transfers/dated-batch";
+        String forced = Bodies.transfer("eve", "bank", "9.00", "ID")
+                .replace("}", ",\"force\":true,\"value_date\":\"2026-03-01\"}");
+
+        clerk.post(dated, "{\"transfers\":[" + forced.replace("ID", "f-1") + "]}")
+                .has("/results/0/status", "SUCCEEDED");
+        clerk.post(dated, "{\"transfers\":[" + forced.replace("ID", "f-2") + "]}", "Idempotency-Key", "k")
+                .expect(200);
+        clerk.send("POST", dated, "application/x-ndjson", (forced.replace("ID", "f-3") + "\n").repeat(5_000))
+                .expect(200);
+        clerk.post("/v1/transfers/batch", "{\"transfers\":[" + Bodies.transfer("bank", "eve", "1.00", "p") + "]}")
+                .expect(200);
+
+        assertEquals(
+                List.of(
+                        "POST " + dated,
+                        "POST " + dated,
+                        "POST " + dated,
+                        "PUT /v1/accounts/eve",
+                        "PUT /v1/accounts/bank"),
+                clerk.get("/v1/audit/actions").json().findValuesAsText("action"));
+    }
+
+    @Test
     void theEventsOfAnotherSystemNeedItsGrant() {
         String events = "/v1/events?types=payment.*";
         node.key(6, "wallet:read").get(events).expect(403);

@@ -1,5 +1,6 @@
 package io.windlass.edge.http.batch;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
@@ -56,6 +57,15 @@ public record HttpBatchHandler<S>(
                 new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies(feature)),
                 heavy,
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service));
+    }
+
+    /** Adds a batch that needs {@code operate} to the audit trail as one action, then runs {@code then}. */
+    void audit(BatchContext context, Runnable then) {
+        if (endpoint.access() == Endpoint.Scope.OPERATE) {
+            context.caller().record(endpoint.method() + " " + endpoint.path(), HttpResponseStatus.OK.code(), then);
+        } else {
+            then.run();
+        }
     }
 
     @Override

@@ -44,6 +44,7 @@ final class LineExchange implements LineSplitter.Receiver {
      */
     private static final int DRAIN_BYTES_MAX = 1 << 20;
 
+    private final HttpBatchHandler<?> handler;
     private final BatchEndpoint<?> batch;
     private final HttpMeters.EndpointMeter meter;
     private final HttpServerRequest request;
@@ -55,6 +56,7 @@ final class LineExchange implements LineSplitter.Receiver {
     private final MemoryPool room;
     private Optional<Buffer> collected = Optional.empty();
     private boolean isCalling;
+    private boolean hasCalled;
     private int paidLines = 1; // admission has charged for the first line
     private int lineCount;
     private int linesInFlight;
@@ -64,6 +66,7 @@ final class LineExchange implements LineSplitter.Receiver {
     private boolean hasEnded;
 
     LineExchange(HttpBatchHandler<?> handler, HttpServerRequest request, BatchContext context, long startNanos) {
+        this.handler = handler;
         this.batch = handler.batch();
         this.meter = handler.meter();
         this.room = handler.body().room();
@@ -204,7 +207,9 @@ final class LineExchange implements LineSplitter.Receiver {
             context.caller().quota().owe(next.count() - paidLines);
             paidLines = 0;
             isCalling = true;
-            next.call(() -> write(next));
+            boolean isFirst = !hasCalled;
+            hasCalled = true;
+            next.call(isFirst ? () -> handler.audit(context, () -> write(next)) : () -> write(next));
         }
         if (linesInFlight == 0 && (hasEnded || isDraining)) {
             end();
