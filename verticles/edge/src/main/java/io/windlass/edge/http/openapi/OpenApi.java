@@ -33,9 +33,10 @@ public final class OpenApi {
             queue. A later version may add members to answers, so a client should ignore those
             that it does not know.
 
-            An `Idempotency-Key` belongs to its tenant, end user, method and path, and to the prefixes
-            of the sender's grants. Two requests are the same if their query, `If-Match` and body are,
-            apart from spacing and the order of members. Routes that are safe to repeat ignore the key:
+            An `Idempotency-Key` that supplies an id has the scope of that id. Any other belongs to its
+            tenant, end user, method and path, and to the prefixes of the sender's grants. Two requests
+            are the same if their query, `If-Match` and body are, apart from spacing and the order of
+            members. Routes that are safe to repeat ignore the key:
             queries, the renewal of a token, the handover of a node, and routes without credentials.
 
             Most cursors carry the filters of their first page, and refuse other filters with 400. Any

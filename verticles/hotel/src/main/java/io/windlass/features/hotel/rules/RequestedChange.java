@@ -15,7 +15,9 @@ import java.util.Optional;
 public record RequestedChange(
         Reservation.Id reservation,
 
-        @Property(value = "Your id of the change; repeating it returns its outcome.", example = "change-1")
+        @Property(
+                value = "Your id of the change, unique among all reservations; repeating it returns its outcome.",
+                example = "change-1")
         CommandId changeId,
 
         Rebooking.Wish wish,

@@ -45,7 +45,8 @@ public final class WalletGlossary {
                     expires_at: The time when the rest of the hold is free again, if it ends.
                     expires_in: How many seconds the money is kept; 0 is for ever.
                     final: Whether the rest of the hold is free again.
-                    force: Books it even if its payer is frozen or falls into debt. It needs the scope operate.
+                    force: Books it even if its payer is frozen or falls into debt. It needs the scope operate, \
+                    and in a batch a value_date.
                     from_account: The account that the money comes from.
                     from_balance: The posted balance of the source account after the transfer.
                     held: The money that is reserved and cannot be spent.
@@ -62,7 +63,8 @@ public final class WalletGlossary {
                     its home partition.
                     leg: The index of a leg in its group, from 0; 0 for a single payment.
                     legs: The transfers and the steps of holds, in their order.
-                    metadata: Texts of your own that are kept with it.
+                    metadata: Texts of your own that are kept with it. With the scope operate, a date such as \
+                    2026-01-02 under the name date is the default value_date of a transfer.
                     missing: The accounts that are not there, or were not yet.
                     next_cursor: Leads to the next page; null on the last one.
                     opening: The balance at the beginning of the whole statement.
