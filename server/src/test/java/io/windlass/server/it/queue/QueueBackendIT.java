@@ -75,6 +75,17 @@ class QueueBackendIT {
     }
 
     @Test
+    void readsTakeTheParametersOfConsistencyThatTheEmbeddedQueueTakes() throws Exception {
+        String topic = topic("fresh", "a");
+
+        for (String path : List.of("/v1/topics", topic, topic + "/partitions", topic + "/dead-letters")) {
+            http.get(path + "?consistency=strong").expect(200);
+        }
+        http.get(topic + "/partitions/0/messages?consistency=session&position=1:0")
+                .has("/messages/0/value", "a");
+    }
+
+    @Test
     void messagesLieInKafkaAndAreReadByOffsetKeyAndLongPoll() throws Exception {
         String read = topic("plain", "a", "b") + "/partitions/0/messages";
 

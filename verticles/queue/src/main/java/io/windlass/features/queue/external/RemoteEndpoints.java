@@ -29,9 +29,11 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.spi.queue.RemoteBroker;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -186,7 +188,10 @@ public final class RemoteEndpoints {
     }
 
     private Endpoint<Topics> with(RecordRequest<?> form, Verb<Topics> verb) {
-        return embedded.with(embedded.id().isPresent() ? embedded.fields() : form.fields(), embedded.id(), verb);
+        List<Field<?>> fields = new ArrayList<>(embedded.id().isPresent() ? embedded.fields() : form.fields());
+        // Every read from Kafka is current, so it meets any consistency that a client asks for.
+        Freshness.fields(embedded).stream().skip(embedded.fields().size()).forEach(fields::add);
+        return embedded.with(fields, embedded.id(), verb);
     }
 
     /** A request with the tenant of the mirrors. */
