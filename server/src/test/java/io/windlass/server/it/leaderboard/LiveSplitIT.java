@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +128,7 @@ class LiveSplitIT {
             LivePhone me = LivePhone.of(node, "me");
             me.moveTo(37.5, 127);
             me.await("snapshot", "");
+            awaitBothSides(node);
             for (int round = 1; round <= 2; round++) {
                 List<String> before = readTown(node);
                 Splits.split(node, LIVE, founded << round);
@@ -162,6 +164,17 @@ class LiveSplitIT {
                         "{\"locations\":[{\"user\":\"app:%d\",\"latitude\":37.50%d,\"longitude\":127}]}"
                                 .formatted(user, step))
                 .has("/accepted", "1");
+    }
+
+    /** A user in another partition sees a friendship shortly after its answer. */
+    private static void awaitBothSides(Client node) {
+        ToIntFunction<String> links = user -> node.get("/v1/users/" + user + "/friends")
+                .json()
+                .path("friendships")
+                .size();
+        Await.until(() -> links.applyAsInt("me") == USERS
+                && links.applyAsInt("zoe") == USERS
+                && IntStream.range(0, USERS).allMatch(i -> links.applyAsInt("app:" + i) == 4));
     }
 
     private static List<String> readTown(Client node) {
