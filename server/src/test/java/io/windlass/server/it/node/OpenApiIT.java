@@ -125,7 +125,7 @@ class OpenApiIT {
 
     /** Checks a sentence whose key is a route, with or without a query parameter. */
     private static void assertShown(String key, String sentence) {
-        String[] words = key.split("[ ?]");
+        String[] words = key.split("[ ?]", -1);
         if (key.contains(" /")) {
             JsonNode operation = document.get("paths").path(words[1]).path(words[0].toLowerCase(Locale.ROOT));
             JsonNode place = words.length == 2 ? operation : operation.path("parameters");
