@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -74,12 +75,26 @@ final class EvaluationGap {
                             ? Math.min(time, (long) last.get().value(0))
                             : time;
                     from = Math.min(from, start);
-                    watchedTo = last.get().labels().get(ALONE).isEmpty() ? time : from;
+                    watchedTo =
+                            last.get().labels().get(ALONE).isEmpty() ? evaluatedTo(source, time, end, budget) : from;
                     return time;
                 }
             }
         }
         return end;
+    }
+
+    /** Rules go on for seconds after the last watermark. Their alerts, ended ones too, show for how long. */
+    private static long evaluatedTo(SampleSource source, long markedAt, long end, SampleBudget budget) {
+        AtomicLong last = new AtomicLong(markedAt);
+        List<Matcher> alerts = Conditions.of(Map.of(Labels.METRIC, "ALERTS"), List.of());
+        source.read(alerts, markedAt, end - 1, budget, series -> {
+            if (series.size() > 0) {
+                last.accumulateAndGet(series.time(series.size() - 1), Math::max);
+            }
+            budget.releaseSamples();
+        });
+        return last.get();
     }
 
     /** The last sample in a range of each series that has these labels and has not ended. */

@@ -102,6 +102,25 @@ class EvaluationTest {
         assertEquals(isAlone ? List.of("Down FIRING") : List.of(), firing());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 11, 12, 13, 14})
+    void aSeriesWhoseAlertResolvedJustBeforeAGapHoldsNoOtherAlert(int seconds) {
+        rules("{alert: Down, expr: down == 1}");
+        watched.set(1, "__name__", "down", "host", "before");
+        watched.pass(seconds);
+        watched.unset("__name__", "down", "host", "before");
+        watched.pass(1);
+        watched.outage(3);
+        watched.set(1, "__name__", "down", "host", "after");
+        watched.pass(2);
+        assertEquals(List.of("Down FIRING"), firing());
+
+        watched.unset("__name__", "down", "host", "after");
+        watched.pass(1);
+
+        assertEquals(List.of(), firing());
+    }
+
     @Test
     void aSeriesThatNeverReturnsDelaysTheEndOfItsAlertByFiveMinutes() {
         rules("{alert: Down, expr: up == 0}");
