@@ -35,7 +35,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The scripts and the profile fast set other names, so that two builds never share classes. -->
     <target.name>target</target.name>
@@ -47,9 +47,6 @@
     <quick.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:-UseCodeCacheFlushing -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick.jvm>
     <unit.jvm>${quick.jvm} -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m</unit.jvm>
     <it.jvm>${quick.jvm}</it.jvm>
-    <!-- The tests that run on a second JDK as well. -->
-    <second.jdk.tests>**/edge/disk/*Test,**/edge/node/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,TlsTest,BinaryTlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
-    <second.jdk.its>RestartIT,WalletIT,BinaryIT,MetricsIT</second.jdk.its>
 
     <!-- Which tests run and for how long at most; scripts/test replaces these values. -->
     <unit.tags/>
@@ -84,22 +81,20 @@
     <javac.werror>-Werror</javac.werror>
     <!-- A pattern of paths; scripts/test names the files that the last release has unchanged. -->
     <errorprone.excluded>none</errorprone.excluded>
-    <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*|${errorprone.excluded} -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
+    <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*|${errorprone.excluded} -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
     <conf>${maven.multiModuleProjectDirectory}/conf</conf>
-    <jvm.options>jvm-17.options</jvm.options>
 
     <aircompressor.version>2.0.3</aircompressor.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
     <awaitility.version>4.4.1</awaitility.version>
-    <awssdk.version>2.61.7</awssdk.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <chronicle.version>2026.5</chronicle.version>
-    <chartjs.version>4.4.3</chartjs.version>
+    <chartjs.version>4.6.1</chartjs.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <!-- Newer ones need JDK 21. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -116,10 +111,10 @@
     <micrometer.version>1.18.1</micrometer.version>
     <microraft.version>0.9</microraft.version>
     <netty.version>4.2.22.Final</netty.version>
-    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <openapi-generator.version>7.29.0</openapi-generator.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <stripe.version>33.2.0</stripe.version>
+    <stripe.version>34.1.0</stripe.version>
     <gson.version>2.15.0</gson.version>
     <opening-hours.version>0.29.0</opening-hours.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -128,10 +123,11 @@
     <protobuf.version>4.37.1</protobuf.version>
     <prowide.version>SRU2025-10.3.21</prowide.version>
     <re2j.version>1.9</re2j.version>
-    <s3proxy.version>2.6.0</s3proxy.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
-    <typescript.version>5.9.3</typescript.version>
+    <typescript.version>6.0.3</typescript.version>
+    <!-- The newest release with all modules that we use, among them Auth JWT. -->
     <vertx.version>5.2.3</vertx.version>
   </properties>
 
@@ -592,17 +588,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <executions>
             <!-- The fixtures of a module, for the tests of the modules above it. -->
             <execution>
@@ -616,7 +612,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -646,7 +642,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${unit.forks}</forkCount>
             <!-- The same order on every machine, and the longest classes do not come last. -->
@@ -657,7 +653,7 @@
             </includes>
             <groups>${unit.tags}</groups>
             <excludedGroups>${unit.excludedTags}</excludedGroups>
-            <argLine>-ea ${unit.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
+            <argLine>-ea ${unit.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/jvm-25.options"</argLine>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
             </properties>
@@ -666,10 +662,10 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
-            <argLine>-ea ${it.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/${jvm.options}"</argLine>
+            <argLine>-ea ${it.jvm} -Dwindlass.seeds.done=${seeds.done} "@${conf}/jvm-25.options"</argLine>
             <forkCount>${it.forks}</forkCount>
             <runOrder>${it.order}</runOrder>
             <groups>${it.tags}</groups>
@@ -694,7 +690,7 @@
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
           <configuration>
             <projectType>application</projectType>
             <includeProvidedScope>false</includeProvidedScope>
@@ -708,7 +704,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -729,6 +725,29 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -822,75 +841,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- -Dsecond.jdk=HOME runs the same classes on a newer JVM too: the tests of what it may change, which
-         are its options, mapped files, sockets, and the libraries that look into it. -->
-    <profile>
-      <id>second-jdk</id>
-      <activation>
-        <property>
-          <name>second.jdk</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>second-jdk</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <jvm>${second.jdk}/bin/java</jvm>
-                  <argLine>-ea ${unit.jvm} "@${conf}/jvm-25.options"</argLine>
-                  <test>${second.jdk.tests}</test>
-                  <groups>!release</groups>
-                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-                  <reportsDirectory>${project.build.directory}/surefire-second-jdk-reports</reportsDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>second-jdk</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <jvm>${second.jdk}/bin/java</jvm>
-                  <argLine>-ea ${quick.jvm} "@${conf}/jvm-25.options"</argLine>
-                  <test>${second.jdk.its}</test>
-                  <groups>!release</groups>
-                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-                  <reportsDirectory>${project.build.directory}/failsafe-second-jdk-reports</reportsDirectory>
-                  <summaryFile>${project.build.directory}/failsafe-second-jdk-reports/summary.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- A build on a newer JDK: its compiler has newer warnings, and the checkers are for JDK 17. -->
-    <profile>
-      <id>jdk-24</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <javac.werror>-XDwerror=off</javac.werror>
-        <javac.errorprone>-XDerrorprone=off</javac.errorprone>
-        <spotless.check.skip>true</spotless.check.skip>
-        <jvm.options>jvm-25.options</jvm.options>
-      </properties>
     </profile>
   </profiles>
 </project>

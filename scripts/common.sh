@@ -6,6 +6,9 @@ root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 # so that tests never change the files of a program that runs; BUILT_TARGET is one of those, taken as it is.
 target=${BUILT_TARGET:-target-run}
 
+# The options of every JVM.
+jvm_options=$root/conf/jvm-25.options
+
 # Numbers are printed alike everywhere, and a JVM reads any file name, also where no locale is set.
 export LC_ALL=C.UTF-8
 
@@ -49,12 +52,18 @@ scripts/install-packages takes the same names, and neither starts nor enables a 
         || die "cannot install ${missing[*]}: please install them and start again"
 }
 
-# need_jdk COMMAND PACKAGE...: as need, and a JDK of 17 or newer.
+# need_jdk: sets home to the JDK that builds and runs the program.
 need_jdk() {
-    # No command has the empty name.
-    [[ -n $(jdk_between 17 99) || -n ${JDK_MAJOR:-} ]] || set -- "" default-jdk-headless "$@"
-    need "$@"
-    [[ -n $(jdk_between 17 99) ]] || die "no JDK ${JDK_MAJOR:-of 17 or newer} found: please install one"
+    home=$(find_jdk)
+    [[ -n $home ]] || die "no JDK ${JDK_MAJOR:+$JDK_MAJOR }found: please install one, 25 or newer, or set JAVA_HOME"
+}
+
+# need_maven: Maven itself refuses a build if it is too old.
+need_maven() { command -v mvn > /dev/null || die "no Maven found: please install 3.10 or newer"; }
+
+need_node() {
+    [[ $(node --version 2> /dev/null) =~ ^v([0-9]+) && ${BASH_REMATCH[1]} -ge 26 ]] && command -v npm > /dev/null \
+        || die "no Node.js 26 or newer found: please install it, with npm"
 }
 
 # java_major HOME: the major version of the JDK there, nothing if there is no JDK.
@@ -63,39 +72,26 @@ java_major() {
     sed -nE 's/^JAVA_VERSION="([0-9]+).*/\1/p' "$1/release"
 }
 
-# jdk_between MIN MAX: the home of the first JDK found in that range, nothing if there is none; with
-# JDK_MAJOR=25 of that version only, whatever JAVA_HOME says.
-jdk_between() {
+# find_jdk: the home of the first JDK of 25 or newer, nothing if there is none; with JDK_MAJOR=25 of that
+# version only, whatever JAVA_HOME says.
+find_jdk() {
     local home major compiler
     compiler=$(readlink -f "$(command -v javac || true)")
     for home in "${JAVA_HOME:-}" "${compiler%/bin/javac}" \
         /usr/lib/jvm/* /opt/*jdk* "${HOME:-}"/.sdkman/candidates/java/*; do
         major=$(java_major "$home")
-        if [[ -n $major && $major -ge $1 && $major -le $2 && $major == "${JDK_MAJOR:-$major}" ]]; then
+        if [[ -n $major && $major -ge 25 && $major == "${JDK_MAJOR:-$major}" ]]; then
             echo "$home"
             return
         fi
     done
 }
 
-# options_file HOME: the JVM options that fit the JDK or runtime there; JDK 24 demands some that 17 refuses.
-options_file() {
-    if grep -qsE '^JAVA_VERSION="(2[4-9]|[3-9][0-9])' "$1/release"; then
-        echo "$root/conf/jvm-25.options"
-    else
-        echo "$root/conf/jvm-17.options"
-    fi
-}
-
 # prepare: sets home to the JDK that runs the program, and builds the server if needed.
 prepare() {
-    home=$(jdk_between 17 99)
-    if [[ -z $home ]]; then
-        need_jdk mvn maven flock util-linux
-        home=$(jdk_between 17 99)
-    fi
+    need_jdk
     if [[ -n ${JAVA_HOME:-} && $home != "$JAVA_HOME" && -z ${JDK_MAJOR:-} ]]; then
-        say "JAVA_HOME=$JAVA_HOME is no JDK of 17 or newer: using $home"
+        say "JAVA_HOME=$JAVA_HOME is no JDK of 25 or newer: using $home"
     fi
     need flock util-linux
     [[ -n ${BUILT_TARGET:-} ]] || is_built server || build server
@@ -141,7 +137,7 @@ build() (
             "To build, stop that program first"
         exit
     fi
-    need mvn maven
+    need_maven
     commit > "$out/started"
     if [[ $1 == server ]]; then
         say "building the server, with libraries from Maven Central"
@@ -189,7 +185,7 @@ hold_build() {
 # that directory; for a JVM that is started in the project's root.
 program_options() {
     echo "-XX:SharedArchiveFile=$(archive_of "$1" "$2")"
-    # JDK 25 calls it an error that the archive does not know --add-opens, and uses it all the same.
+    # The JVM calls it an error that the archive does not know --add-opens, and uses it all the same.
     echo "-Xlog:cds=off"
     echo "-cp"
     echo "server/$2/windlass-server.jar:server/$2/lib/*"
@@ -220,7 +216,7 @@ dump_classes() (
     data=$(mktemp -d)
     trap 'rm -rf "$data"' EXIT
     coproc started {
-        exec "$1/bin/java" "@$(options_file "$1")" -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit="$3" \
+        exec "$1/bin/java" "@$jvm_options" -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit="$3" \
             -Dlogback.configurationFile=conf/logging.xml \
             -cp "$2" io.windlass.server.Main --settings /dev/null \
             --set "data.dir=$data" --set http.port=0 --set binary.port=0 2> /dev/null
@@ -248,7 +244,7 @@ tests_path() {
 # dependencies, unless it exists.
 maven_jars() (
     [[ ! -d $1 ]] || exit 0
-    need mvn maven
+    need_maven
     mkdir -p "$1.new"
     cd "$1.new"
     {
@@ -261,6 +257,6 @@ maven_jars() (
         done
         echo '</dependencies></project>'
     } > pom.xml
-    mvn -B -ntp -q dependency:copy-dependencies -DoutputDirectory=. >&2 || die "cannot download ${*:2}"
+    JAVA_HOME=$(find_jdk) mvn -B -ntp -q dependency:copy-dependencies -DoutputDirectory=. >&2 || die "cannot download ${*:2}"
     mv "$1.new" "$1"
 )

@@ -259,8 +259,9 @@
                 <artifactItem>
                   <groupId>org.openapitools</groupId>
                   <artifactId>jackson-databind-nullable</artifactId>
-                  <version>0.2.6</version>
+                  <version>0.2.13</version>
                 </artifactItem>
+                <!-- The generated client imports javax.annotation, which later versions have renamed. -->
                 <artifactItem>
                   <groupId>jakarta.annotation</groupId>
                   <artifactId>jakarta.annotation-api</artifactId>

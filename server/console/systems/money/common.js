@@ -34,7 +34,7 @@ export const page = {
     withQuery(url`/console/wallet/holds/${name}`, { from_account })),
 };
 
-/** An id as a link to its page; undefined without an id. @param {keyof page} kind @param {Json} name */
+/** An id as a link to its page; undefined without an id. @param {keyof typeof page} kind @param {Json} name */
 export const to = (kind, name) => (name ? id(name, page[kind](name)) : undefined);
 
 /** @param {string} word */

@@ -39,13 +39,12 @@ heap_option() {
     echo "-XX:MaxRAMPercentage=$percent"
 }
 
-# launch JAVA MAJOR ROOT CLASS_PATH ARCHIVE ARGUMENT...: becomes the JVM of a verb. The class path and
+# launch JAVA ROOT CLASS_PATH ARCHIVE ARGUMENT...: becomes the JVM of a verb. The class path and
 # the archive of classes are relative to ROOT, which has the directory conf.
 launch() {
-    local java=$1 major=$2 root=$3 class_path=$4 archive=$5 caller=$PWD
-    shift 5
-    local options=("@$root/conf/jvm-$((major < 24 ? 17 : 25)).options"
-        -Dlogback.configurationFile="$root/conf/logging.xml")
+    local java=$1 root=$2 class_path=$3 archive=$4 caller=$PWD
+    shift 4
+    local options=("@$root/conf/jvm-25.options" -Dlogback.configurationFile="$root/conf/logging.xml")
     [[ ! -t 2 ]] || options+=(-Dwindlass.terminal=true)
     # A JVM reads any file name, also where no locale is set.
     export LC_ALL=C.UTF-8
@@ -56,7 +55,7 @@ launch() {
         [[ ${1:-} != serve ]] || shift
         if ! asks_for_text "$@"; then
             cd "$root" || exit
-            # JDK 25 calls it an error that the archive does not know --add-opens, and uses it all the same.
+            # The JVM calls it an error that the archive does not know --add-opens, and uses it all the same.
             [[ ! -e $archive ]] || options+=(-XX:SharedArchiveFile="$archive" -Xlog:cds=off)
             exec "$java" "${options[@]}" "$(heap_option "$java")" @conf/jvm-node.options -Dwindlass.caller="$caller" \
                 -cp "$class_path" io.windlass.server.Main "$@"

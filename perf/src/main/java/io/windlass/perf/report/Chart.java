@@ -81,6 +81,7 @@ final class Chart {
         return fill(FRAME, bottom + ROW, escaped(machine), body.append(bars));
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
     private static String fill(String template, Object... values) {
         return new Formatter(Locale.ROOT).format(template, values).toString();
     }

@@ -1,6 +1,6 @@
 package io.windlass.perf.stage;
 
-import com.sun.nio.file.ExtendedOpenOption;
+import io.windlass.edge.disk.PageChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -53,7 +53,7 @@ public class WriterComparison {
         }
         channel.force(true);
         mapped = MappedBytes.mappedBytes(path.toFile(), FILE_BYTES);
-        past = FileChannel.open(path, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+        past = PageChannel.openDirect(path);
         direct = ByteBuffer.allocateDirect(batch + PAGE)
                 .alignedSlice(PAGE)
                 .limit(batch)

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 public final class KafkaVerbs {
     private KafkaVerbs() {}
 
-    private abstract static class OfMirror extends Subcommand {
+    abstract static class OfMirror extends Subcommand {
         @Parameters(paramLabel = "FILE", description = "the settings of MirrorMaker, with clusters = SOURCE, TARGET")
         Path file;
 

@@ -249,6 +249,7 @@ public final class Backup extends Subcommand {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<String> verify(Repository repository, String one, RepositoryCheck check) throws IOException {
         try {
             StoredBackup backup = repository.open(one);

@@ -80,8 +80,7 @@ final class Lease implements Closeable {
         if (!isFree) {
             return Optional.empty();
         }
-        var unused =
-                lease.thread.scheduleAtFixedRate(lease::renew, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = lease.thread.scheduleAtFixedRate(lease::renew, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
         return Optional.of(lease);
     }
 

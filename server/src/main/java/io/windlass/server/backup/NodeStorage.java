@@ -142,7 +142,7 @@ public final class NodeStorage {
     }
 
     private void repeat(Runnable work, long seconds) {
-        var unused = threads.scheduleWithFixedDelay(work, seconds, seconds, TimeUnit.SECONDS);
+        var _ = threads.scheduleWithFixedDelay(work, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /** Writes the damaged record of a stored file again. */

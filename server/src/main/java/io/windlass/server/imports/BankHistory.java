@@ -244,7 +244,7 @@ final class BankHistory {
         later.removeAll(leadingTo(first, others));
         List<Step> before = others.stream()
                 .filter(step -> step.day <= first.day && !later.contains(step))
-                .sorted(Comparator.comparing(Step::day).reversed())
+                .sorted(Comparator.comparingLong(Step::day).reversed())
                 .toList();
         // Days that return to their first balance do not show where they end, so the day before them must.
         Map<BigDecimal, Integer> arrivals = new HashMap<>();

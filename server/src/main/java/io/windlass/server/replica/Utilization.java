@@ -31,7 +31,7 @@ final class Utilization {
     void measure() {
         loop.ifPresent(thread -> {
             long now = System.nanoTime();
-            long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+            long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
             busy = processorNanos == 0 ? 0 : Math.min(1, (double) (used - processorNanos) / (now - measuredNanos));
             processorNanos = used;
             measuredNanos = now;

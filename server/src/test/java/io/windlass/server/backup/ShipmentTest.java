@@ -107,6 +107,7 @@ class ShipmentTest {
     }
 
     @Test
+    @SuppressWarnings("ListRemoveAmbiguous")
     void aNewLeaderContinuesTheShippedLogAndReportsItsLag() throws IOException {
         String[] settings = shipping("systems=wallet").toArray(String[]::new);
         try (PlacedNodes nodes = new PlacedNodes(place, 3, settings)) {

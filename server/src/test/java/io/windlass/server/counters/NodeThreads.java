@@ -37,12 +37,10 @@ final class NodeThreads {
         return (double) bytes[rounds / 4];
     }
 
-    // JDK 17 has no threadId(), which replaces getId().
-    @SuppressWarnings("deprecation")
     private long allocatedSoFar() {
         Thread[] all = new Thread[THREADS_MAX];
         return Arrays.stream(all, 0, group.enumerate(all))
-                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getId()))
+                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.threadId()))
                 .sum();
     }
 }

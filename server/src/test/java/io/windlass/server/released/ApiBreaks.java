@@ -185,7 +185,11 @@ public final class ApiBreaks {
         if (now.has(bound)) {
             BigDecimal limit = now.get(bound).decimalValue();
             check(
-                    old.has(bound) && outward * limit.compareTo(old.get(bound).decimalValue()) >= 0,
+                    old.has(bound)
+                            && outward
+                                            * limit.subtract(old.get(bound).decimalValue())
+                                                    .signum()
+                                    >= 0,
                     place + " has a narrower " + bound);
         }
     }

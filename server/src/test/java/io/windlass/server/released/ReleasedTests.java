@@ -101,7 +101,7 @@ final class ReleasedTests {
                 "mains");
         return List.of(
                 "-ea",
-                "@conf/jvm-" + (Runtime.version().feature() < 24 ? 17 : 25) + ".options",
+                "@conf/jvm-25.options",
                 "-Dwindlass.shortLived=true",
                 "-Djunit.jupiter.execution.timeout.default=300",
                 "-cp",

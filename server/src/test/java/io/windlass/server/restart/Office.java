@@ -42,6 +42,7 @@ final class Office {
     }
 
     /** Sends letters so that they wait for the same frame; returns the answers in their order. */
+    @SuppressWarnings("ListRemoveAmbiguous")
     List<Answer> send(Letter... all) {
         Answer[] answers = new Answer[all.length];
         List<Integer> open = new ArrayList<>();

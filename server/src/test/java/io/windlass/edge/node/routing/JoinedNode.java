@@ -297,6 +297,7 @@ final class JoinedNode implements AutoCloseable {
     }
 
     /** Serves twice as many partitions of {@code live}, as after a split. */
+    @SuppressWarnings("DistinctVarargsChecker")
     void doubleLive() {
         service.host(
                 "live", Stream.concat(partitions.stream(), partitions.stream()).toList());

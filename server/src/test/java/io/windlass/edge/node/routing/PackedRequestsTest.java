@@ -126,7 +126,7 @@ class PackedRequestsTest {
                     .mapToObj(i -> Bodies.transfer(ANN, BOB, "0.01", "batched-" + i))
                     .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
             cluster.group(1).stick();
-            var unused = cluster.node("a").client().startPost(TRANSFERS + "/batch", batch);
+            var _ = cluster.node("a").client().startPost(TRANSFERS + "/batch", batch);
             Await.until(() -> cluster.group(1).stuck() > 0);
 
             inOneTurn(
@@ -154,7 +154,7 @@ class PackedRequestsTest {
             for (int i = 0; i < JoinedNode.COMMANDS_MAX; i++) {
                 Client http = cluster.node(i < JoinedNode.COMMANDS_MAX - 10 ? "a" : "b")
                         .client();
-                var unused = http.startPost("/v1/accounts/" + ANN + "/freeze", "{\"direction\":\"debit\"}");
+                var _ = http.startPost("/v1/accounts/" + ANN + "/freeze", "{\"direction\":\"debit\"}");
             }
 
             Await.until(() -> leader.service.isFull(JoinedNode.FEATURES.get(0), false));

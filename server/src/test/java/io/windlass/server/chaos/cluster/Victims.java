@@ -17,6 +17,7 @@ enum Victims {
     TWO;
 
     /** The numbers of the nodes. */
+    @SuppressWarnings("ListRemoveAmbiguous")
     List<Integer> of(Cluster cluster, Random random) throws IOException {
         int leader = cluster.leader();
         List<Integer> others = new ArrayList<>(cluster.nodes());

@@ -101,7 +101,7 @@ final class WebCustomer implements Customer {
     /** Asks a node for an acknowledged transfer, without a position. The customer does not wait for the answer. */
     private void inquire(URI other, Order order) {
         URI path = other.resolve("/v1/transfers/" + order.id() + "?from_account=" + order.from());
-        var unused = http.sendAsync(HttpRequest.newBuilder(path).build(), HttpResponse.BodyHandlers.discarding())
+        var _ = http.sendAsync(HttpRequest.newBuilder(path).build(), HttpResponse.BodyHandlers.discarding())
                 .thenAccept(answer -> history.inquired(order, other, answer.statusCode()));
     }
 

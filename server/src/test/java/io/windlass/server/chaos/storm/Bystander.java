@@ -35,7 +35,7 @@ final class Bystander implements AutoCloseable {
         patient.put("/v1/accounts/ann", Bodies.account("customer")).expect(201);
         this.tenant = patient.plain();
         this.operator = cluster.client(1, ProductionCluster.OPERATOR).plain();
-        var unused = clock.scheduleWithFixedDelay(this::round, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = clock.scheduleWithFixedDelay(this::round, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void round() {

@@ -170,12 +170,12 @@ final class Crowd {
                 client.beginRound();
             }
         };
-        var unused = loop.schedule(round, delayNanos, TimeUnit.NANOSECONDS);
+        var _ = loop.schedule(round, delayNanos, TimeUnit.NANOSECONDS);
     }
 
     /** The handler of TLS gets no name of the peer, so it resumes no session. */
     void connect(int node, StormClient.Connection connection) {
-        var unused = new Bootstrap()
+        var _ = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.SO_RCVBUF, RECEIVE_BYTES)

@@ -198,6 +198,6 @@ final class Protocols {
     }
 
     private static void send(ChannelPipeline pipeline, byte[] bytes) {
-        var unused = pipeline.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+        var _ = pipeline.writeAndFlush(Unpooled.wrappedBuffer(bytes));
     }
 }

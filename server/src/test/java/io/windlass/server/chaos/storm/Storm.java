@@ -172,6 +172,6 @@ final class Storm implements AutoCloseable {
     @Override
     public void close() {
         bystander.close();
-        var unused = loops.shutdownGracefully();
+        var _ = loops.shutdownGracefully();
     }
 }

@@ -142,13 +142,13 @@ final class StormClient {
             ByteBuf bytes = channel.alloc().buffer();
             unanswered.forEach(
                     number -> bytes.writeBytes(crowd.workload().request().apply(number)));
-            var unused = channel.writeAndFlush(bytes);
+            var _ = channel.writeAndFlush(bytes);
         }
 
         /** Closes below TLS, whose farewell would wait for unsent requests. */
         private void close() {
             if (channel != null && channel.isOpen()) {
-                var unused = channel.pipeline().firstContext().close();
+                var _ = channel.pipeline().firstContext().close();
             }
         }
 

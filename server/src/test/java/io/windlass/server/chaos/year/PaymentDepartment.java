@@ -38,6 +38,7 @@ final class PaymentDepartment implements Department {
     }
 
     @Override
+    @SuppressWarnings("ListRemoveAmbiguous")
     public void work(BusinessDay day) {
         day.joining().forEach(this::buy);
         day.plus(-1).joining().forEach(this::finish);

@@ -112,7 +112,7 @@ class IdempotencyKeyIT {
                 .map(route -> route.toString().matches("PUT /v1/(webhooks|psp)/.*") ? withoutBody(route) : route)
                 // An alias shares its keys with the route that it stands for.
                 .map(route -> route.target().endsWith("/balance-transfer") ? withOwnId(route) : route)
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         route -> List.of("PUT", "POST", "DELETE").indexOf(route.method())))
                 .toList();
         List<String> unguarded = new ArrayList<>();

@@ -96,7 +96,7 @@ class NoReplicaIT {
         routes.removeIf(route -> route.target().startsWith("/v1/cluster")
                 || route.target().startsWith("/v1/keys")
                 || route.target().contains("/live"));
-        routes.sort(Comparator.comparing(
+        routes.sort(Comparator.comparingInt(
                 route -> List.of("PUT", "POST", "GET", "DELETE").indexOf(route.method())));
         List<String> wrong = new ArrayList<>();
         for (DescribedRoute route : routes) {

@@ -247,7 +247,7 @@ class SplitReadersIT {
         List<String> positions = positions(all);
         assertEquals(
                 positions.stream()
-                        .sorted(Comparator.comparing(SplitReadersIT::generation))
+                        .sorted(Comparator.comparingInt(SplitReadersIT::generation))
                         .toList(),
                 positions);
         for (int i = 0; i < all.size(); i += 9) {
@@ -273,7 +273,7 @@ class SplitReadersIT {
                 got.stream().sorted(byPartition).toList());
         assertEquals(
                 got.stream()
-                        .sorted(Comparator.comparing(SplitReadersIT::generation))
+                        .sorted(Comparator.comparingInt(SplitReadersIT::generation))
                         .toList(),
                 got);
     }

@@ -217,6 +217,6 @@ class KafkaProgramsIT {
 
     /** A failure shows when the message is missed. */
     private static void send(KafkaProducer<String, String> producer, ProducerRecord<String, String> message) {
-        var unused = producer.send(message);
+        var _ = producer.send(message);
     }
 }

@@ -221,6 +221,6 @@ class KafkaTransactionsIT {
 
     /** A failure shows when the message is missed. */
     private static void send(KafkaProducer<String, String> producer, ProducerRecord<String, String> message) {
-        var unused = producer.send(message);
+        var _ = producer.send(message);
     }
 }

@@ -66,6 +66,7 @@ record AnswerComparison(Duration skew, BiPredicate<String, JsonNode> mayMove, bo
     }
 
     /** If the lengths differ, equal items are paired first, so that one more item is one difference. */
+    @SuppressWarnings("ListRemoveAmbiguous")
     private List<Difference> ofItems(String path, JsonNode old, JsonNode now) {
         List<Integer> olds = indexes(old);
         List<Integer> nows = indexes(now);

@@ -202,7 +202,7 @@ class BinaryRestartIT {
             }
         }
         return seen.stream()
-                .max(Comparator.comparing(Seen::sequence))
+                .max(Comparator.comparingLong(Seen::sequence))
                 .orElseThrow()
                 .balance();
     }

@@ -34,7 +34,7 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
                 .toList();
         Wakeups wakeups = life.whenCommitted(clock, here -> couriers.forEach(courier -> courier.look(here)));
         couriers.forEach(courier -> wakeups.add(DueCommands.PERIOD_NANOS, courier::retry));
-        var unused = new DueCommands(features, wakeups, clock);
+        var _ = new DueCommands(features, wakeups, clock);
     }
 
     private <S extends ChannelState> Courier<S> courier(ChannelFeature<S> feature, Clock clock) {

@@ -217,6 +217,7 @@ public record Drawn(
     /** Keeps so few ids in memory that every run also reads archived ones. */
     private static final Limits.Ids IDS = new Limits.Ids(50, 20);
 
+    @SuppressWarnings("DistinctVarargsChecker")
     public static Drawn of(Chance chance) {
         int segment = SEGMENT_BYTES_MIN << Math.min(chance.between(0, 7), chance.between(0, 7));
         int frame = Math.max(FRAME_BYTES_MIN, segment >> chance.between(2, 6));

@@ -52,6 +52,7 @@ final class Packing {
      * @param fresh makes a transfer that was never sent
      * @param known what was sent before
      */
+    @SuppressWarnings("DistinctVarargsChecker")
     List<Draft> draw(Supplier<Call> fresh, List<Call> known) {
         int size = Math.min(chance.between(1, BATCH_MAX), chance.between(1, BATCH_MAX));
         List<Call> older = known.stream().filter(Call::isPackable).toList();

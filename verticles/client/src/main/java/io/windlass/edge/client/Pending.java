@@ -10,6 +10,7 @@ abstract class Pending {
     Pending after = this;
 
     /** Whether the request is still pending: neither answered nor timed out. */
+    @SuppressWarnings("ReferenceEquality")
     final boolean isOpen() {
         return after != this;
     }

@@ -100,6 +100,7 @@ final class FileNames {
     }
 
     /** The regular files of a directory; none if there is no such directory. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static List<Path> filesIn(Path directory) throws IOException {
         List<Path> files = new ArrayList<>();
         if (Files.isDirectory(directory)) {

@@ -72,6 +72,7 @@ public record FileView(Path root) implements ReadableDisk {
     }
 
     /** The paths of all files below a directory, without the disk's own. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<String> walk(String directory) throws IOException {
         String prefix = directory.isEmpty() ? "" : directory + "/";
         List<String> paths = new ArrayList<>();

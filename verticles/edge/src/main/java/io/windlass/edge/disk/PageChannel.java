@@ -1,6 +1,5 @@
 package io.windlass.edge.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +17,7 @@ import java.util.Optional;
  * the file's mappings coherent. The package page explains why there are two. One thread writes; any
  * thread may read, or append zeros beyond the writer's range.
  */
-final class PageChannel implements Closeable {
+public final class PageChannel implements Closeable {
     /** From this size on, copying into the page cache costs more than a separate direct write. */
     private static final int LARGE_BYTES = 256 << 10;
 
@@ -61,8 +60,19 @@ final class PageChannel implements Closeable {
     }
 
     /** Opens a direct I/O channel; fails if the file system does not support it. */
-    static FileChannel openDirect(Path file) throws IOException {
-        return FileChannels.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+    public static FileChannel openDirect(Path file) throws IOException {
+        return FileChannels.open(file, StandardOpenOption.WRITE, directOption());
+    }
+
+    /** Looks the option up by name, because javac has a warning for its class that cannot be suppressed. */
+    private static OpenOption directOption() throws IOException {
+        try {
+            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+        } catch (ReflectiveOperationException missing) {
+            throw new IOException("this Java runtime has no direct I/O", missing);
+        }
     }
 
     /**

@@ -69,7 +69,7 @@ final class NameServers {
         long waitNanos = Math.max(0, nextNanos - now);
         nextNanos = now + waitNanos + PAUSE_NANOS;
         return Future.<Void>future(due -> {
-                    var unused = loop.schedule(() -> due.complete(), waitNanos, TimeUnit.NANOSECONDS);
+                    var _ = loop.schedule(() -> due.complete(), waitNanos, TimeUnit.NANOSECONDS);
                 })
                 .compose(due -> follow(name, type, ALIASES_MAX));
     }
@@ -109,7 +109,7 @@ final class NameServers {
     private Future<AnswerSection> query(DefaultDnsQuestion question, InetSocketAddress server) {
         Promise<AnswerSection> answer = Promise.promise();
         var query = client.query(server, question);
-        var unused = query.addListener(ended -> {
+        var _ = query.addListener(ended -> {
             if (query.isSuccess()) {
                 read(query.getNow(), question, answer);
             } else {

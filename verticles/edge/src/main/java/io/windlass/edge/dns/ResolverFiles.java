@@ -76,6 +76,7 @@ record ResolverFiles(HostsFileEntriesProvider hosts, List<String> domains, int d
     }
 
     /** The names to ask for, in order. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<String> candidates(String name) {
         if (name.endsWith(".")) {
             return List.of(name);

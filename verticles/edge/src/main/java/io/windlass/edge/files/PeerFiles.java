@@ -56,7 +56,7 @@ public final class PeerFiles implements FileCalls {
     /** Begins to answer. */
     public void start() {
         calls.serve((node, request, onAnswer) -> queue(request).onSuccess(onAnswer::accept));
-        var unused = thread.scheduleWithFixedDelay(this::sweep, IDLE_MINUTES, IDLE_MINUTES, TimeUnit.MINUTES);
+        var _ = thread.scheduleWithFixedDelay(this::sweep, IDLE_MINUTES, IDLE_MINUTES, TimeUnit.MINUTES);
     }
 
     public void stop() {

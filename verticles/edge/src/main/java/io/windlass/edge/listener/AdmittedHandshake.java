@@ -91,7 +91,7 @@ final class AdmittedHandshake extends SslHandler {
         steps.context = context;
         super.handlerAdded(context);
         Supplier<Future<Void>> handshake = () -> Future.future(ended -> {
-            var unused = handshakeFuture().addListener(any -> ended.complete());
+            var _ = handshakeFuture().addListener(any -> ended.complete());
         });
         if (unfinished.tryStart(handshake).isEmpty()) {
             Shed.HANDSHAKES.add();
@@ -141,7 +141,7 @@ final class AdmittedHandshake extends SslHandler {
 
         /** Closes the socket below TLS, whose own farewell would wait for the task. */
         void close() {
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 

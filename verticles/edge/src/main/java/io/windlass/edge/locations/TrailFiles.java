@@ -26,7 +26,7 @@ final class TrailFiles implements Closeable {
 
     /** Also deduplicates, because the same step may arrive from two nodes. */
     static final Comparator<Trails.Location> OLDEST_FIRST =
-            Comparator.comparingLong(Trails.Location::timeNanos).thenComparing(Trails.Location::place);
+            Comparator.comparingLong(Trails.Location::timeNanos).thenComparingLong(Trails.Location::place);
 
     /** The number of days for which an offline device may buffer steps. */
     private static final int LATE_DAYS = 7;

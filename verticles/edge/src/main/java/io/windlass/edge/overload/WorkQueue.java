@@ -181,7 +181,7 @@ public final class WorkQueue {
 
         void enter() {
             closed.ifPresent(future -> {
-                var unused = future.addListener(this);
+                var _ = future.addListener(this);
             });
             add(this);
         }
@@ -214,7 +214,7 @@ public final class WorkQueue {
         private void leave() {
             deadline.cancel(false);
             closed.ifPresent(future -> {
-                var unused = future.removeListener(this);
+                var _ = future.removeListener(this);
             });
         }
     }

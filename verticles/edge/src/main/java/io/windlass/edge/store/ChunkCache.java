@@ -124,7 +124,7 @@ final class ChunkCache {
             throw new StoredFileException(late(file));
         }
         throw new StoredFileException(slow, again -> {
-            var unused = fetch.thenRun(again);
+            var _ = fetch.thenRun(again);
         });
     }
 
@@ -132,7 +132,7 @@ final class ChunkCache {
         int end = Math.min(file.chunks().size(), number + 1 + CHUNKS_AHEAD);
         for (StoredChunk chunk : file.chunks().subList(number + 1, end)) {
             if (!isResting() && fetches.size() < CHUNKS_AHEAD && !cached.containsKey(chunk.sha256())) {
-                var unused = fetch(file, chunk);
+                var _ = fetch(file, chunk);
             }
         }
     }

@@ -143,6 +143,7 @@ class ConnectionLimitsTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked")
     void moreConnectionsOfOneAddressAreClosedAndTheOthersServed() throws Exception {
         connections = 1_000;
         moreConnectionsThanAllowedAreClosedAndTheOthersServed();

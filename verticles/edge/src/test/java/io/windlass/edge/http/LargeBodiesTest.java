@@ -34,7 +34,7 @@ class LargeBodiesTest {
     @Test
     void aTenantWhoseClientHasGivenUpGetsFewerLargeBodiesAndAllSmallOnes() throws IOException {
         for (int held = 1; held <= 4; held++) {
-            var unused = server.service.holdNextBatch();
+            var _ = server.service.holdNextBatch();
             connect().post(BATCH, padded(ITEMS, LARGE_BYTES));
             int items = held;
             Await.until(() -> server.service.itemsSeen() == items);

@@ -49,7 +49,7 @@ class WorkQueueTest {
     void workIsDroppedWhenItsClientLeaves() {
         EmbeddedChannel client = client("a1");
 
-        var unused = client.close();
+        var _ = client.close();
         client.runPendingTasks();
 
         assertEquals(List.of(), work());

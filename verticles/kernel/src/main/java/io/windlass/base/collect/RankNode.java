@@ -55,6 +55,7 @@ final class RankNode {
     }
 
     /** Stores a leaf that may have been reallocated, and returns its growth in words. */
+    @SuppressWarnings("ReferenceEquality")
     int setLeaf(int at, long[] leaf) {
         long[] before = leaves[at];
         // Avoids the GC write barrier if the reference is unchanged.

@@ -178,14 +178,12 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
 
     /** A value of another type counts as the empty name, which no prefix and no user matches. */
     private static void add(Object value, List<String> names) {
-        if (value instanceof Optional<?> optional) {
-            optional.ifPresent(present -> add(present, names));
-        } else if (value instanceof Collection<?> values) {
-            values.forEach(one -> add(one, names));
-        } else if (value instanceof NameHolder named) {
-            names.addAll(named.names());
-        } else {
-            names.add(value instanceof String name ? name : "");
+        switch (value) {
+            case Optional<?> optional -> optional.ifPresent(present -> add(present, names));
+            case Collection<?> values -> values.forEach(one -> add(one, names));
+            case NameHolder named -> names.addAll(named.names());
+            case String name -> names.add(name);
+            case null, default -> names.add("");
         }
     }
 

@@ -70,6 +70,7 @@ public record Field<T>(
     }
 
     /** Whether a raw value stands for an omitted field. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean isLeftOut(Object raw) {
         return raw == FieldType.NULL && presence == Presence.NULLABLE;
     }

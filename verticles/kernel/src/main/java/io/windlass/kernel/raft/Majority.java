@@ -39,6 +39,7 @@ final class Majority {
     }
 
     /** Returns the responses that the library gets in place of {@code response}. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<AppendEntriesSuccessResponse> count(AppendEntriesSuccessResponse response, Collection<RaftEndpoint> voters) {
         boolean isEven = voters.size() >= VOTERS_MIN && voters.size() % 2 == 0;
         if (!isEven || !voters.contains(response.getSender())) {

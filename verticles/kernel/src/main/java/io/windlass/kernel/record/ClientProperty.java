@@ -115,6 +115,7 @@ record ClientProperty(
             return property.about.sought() ? read(name, raw, property.form.type()::sought) : read(name, raw);
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private Read<Object> read(String name, Object raw, BiFunction<String, Object, Read<Object>> reader) {
             if (property.isOptional && raw == NULL) {
                 return Read.good(Optional.empty());

@@ -66,6 +66,7 @@ public final class SortedRecords<R> implements RecordFollower<R> {
      * The due rows, for a reader that may leave them due for long. If they exceed the limit, each turn gets a run from
      * another place, so that no row hides the later ones.
      */
+    @SuppressWarnings("DistinctVarargsChecker")
     public List<R> dueInTurns(Deadlines deadlines, int limit) {
         Set<Entry> due = entries.headSet(new Entry(deadlines.nowNanos(), Integer.MAX_VALUE));
         int count = due.size();

@@ -30,6 +30,7 @@ public final class Tenants {
         return value instanceof Integer tenant ? OptionalInt.of(tenant) : OptionalInt.empty();
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<MethodHandle> path(Class<?> type) {
         if (!type.isRecord()) {
             return List.of();

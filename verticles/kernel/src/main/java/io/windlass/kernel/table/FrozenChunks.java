@@ -80,6 +80,7 @@ final class FrozenChunks<A> {
     }
 
     /** Copies a range of a chunk as it was at the cut. */
+    @SuppressWarnings("ReferenceEquality")
     void read(int chunk, int offset, A target, int at, int count) {
         A source;
         A latest = array(chunk);

@@ -71,6 +71,7 @@ public final class OpenRows {
         return sum;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void copy(long[] keys, int count, int[] offsets) {
         Chunks chunks = committed.chunks;
         PendingFrame frame = pending.reserve(count);

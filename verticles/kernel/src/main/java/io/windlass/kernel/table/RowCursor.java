@@ -18,6 +18,7 @@ public final class RowCursor {
     }
 
     /** Shows a row in place, with its later changes. */
+    @SuppressWarnings("ReferenceEquality")
     public void moveTo(long[] rows, int offset) {
         // Storing a reference incurs a GC write barrier.
         if (words != rows) {

@@ -336,7 +336,8 @@ final class Evaluation {
         while (alert.isTooLong() && !alert.annotations().isEmpty()) {
             Map<String, String> texts = new TreeMap<>(alert.annotations());
             String longest = Collections.max(
-                    texts.keySet(), Comparator.comparing(name -> texts.get(name).length()));
+                    texts.keySet(),
+                    Comparator.comparingInt(name -> texts.get(name).length()));
             String text = texts.remove(longest);
             if (text.length() > SHORTENED_CHARS_MIN) {
                 int end = text.offsetByCodePoints(0, text.codePointCount(0, text.length()) / 2);

@@ -56,7 +56,7 @@ public final class StoreApi {
             shared.load();
             Retention next = wanted(asked);
             shared.set(asked.tenant(), next);
-            var unused = announce.apply(asked);
+            var _ = announce.apply(asked);
             return described(next);
         };
     }

@@ -206,6 +206,7 @@ public final class Engine {
         return series;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<Series> series(Value value, Grid grid, Evaluator evaluator) {
         long[] times = new long[grid.count()];
         Arrays.setAll(times, grid::time);

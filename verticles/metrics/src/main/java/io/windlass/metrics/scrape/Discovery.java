@@ -130,6 +130,7 @@ final class Discovery {
         });
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<Path> matching(TargetSource.LocalFiles source) throws IOException {
         PathMatcher names = source.names();
         List<Path> files = new ArrayList<>();

@@ -98,19 +98,18 @@ public final class WriteRequest {
         WireReader in = new WireReader(message, 0, message.length);
         while (in.hasNext()) {
             int tag = in.tag();
-            if (tag == SERIES) {
-                WireReader series = in.message();
-                try {
-                    series(message, series, batch, onSample);
-                } catch (WireException fault) {
-                    onBadSeries.accept(fault);
+            switch (tag) {
+                case SERIES -> {
+                    WireReader series = in.message();
+                    try {
+                        series(message, series, batch, onSample);
+                    } catch (WireException fault) {
+                        onBadSeries.accept(fault);
+                    }
                 }
-            } else if (tag == METADATA) {
-                metadata.accept(in.message());
-            } else if (tag == SYMBOL || tag == SERIES_2) {
-                throw new WireException("this is remote_write 2.0: have the sender use 1.0");
-            } else {
-                in.skip(tag);
+                case METADATA -> metadata.accept(in.message());
+                case SYMBOL, SERIES_2 -> throw new WireException("this is remote_write 2.0: have the sender use 1.0");
+                default -> in.skip(tag);
             }
         }
     }
@@ -133,14 +132,11 @@ public final class WriteRequest {
         batch.series(message, labels, end - labels);
         boolean hasMore = tag != LABEL;
         while (hasMore) {
-            if (tag == LABEL) {
-                throw new WireException("a series has labels after its samples");
-            } else if (tag == SAMPLE) {
-                sample(in.message(), batch);
-            } else if (tag == HISTOGRAM) {
-                HistogramWire.read(in.message(), batch);
-            } else {
-                in.skip(tag);
+            switch (tag) {
+                case LABEL -> throw new WireException("a series has labels after its samples");
+                case SAMPLE -> sample(in.message(), batch);
+                case HISTOGRAM -> HistogramWire.read(in.message(), batch);
+                default -> in.skip(tag);
             }
             onSample.run();
             hasMore = in.hasNext();

@@ -86,7 +86,7 @@ final class BusinessIndexes {
     }
 
     private void change(Area area, Consumer<PointIndex> change) {
-        Map<IndexKind, PointIndex> indexes = areas.computeIfAbsent(area, unused -> make());
+        Map<IndexKind, PointIndex> indexes = areas.computeIfAbsent(area, _ -> make());
         for (PointIndex index : indexes.values()) {
             indexBytes -= index.memoryBytes();
             change.accept(index);

@@ -46,6 +46,7 @@ final class HoursList {
     }
 
     /** The days of a weekly rule; none for any other. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static Set<Integer> weekdays(String rule) {
         if (!WEEKLY.matcher(rule).matches()) {
             return Set.of();

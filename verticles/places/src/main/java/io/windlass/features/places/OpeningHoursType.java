@@ -29,6 +29,7 @@ final class OpeningHoursType implements FieldType<String> {
                 : Read.bad(INVALID_FIELD, name, name + " must be a text of at most " + CHARS_MAX + " characters");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static String times(Object raw) {
         if (raw instanceof List<?> ranges) {
             return ranges.isEmpty()

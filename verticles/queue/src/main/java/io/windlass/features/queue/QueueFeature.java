@@ -111,6 +111,7 @@ public final class QueueFeature
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<Command<Topics>> genesis(Topics committed) {
         int number = incarnation.getAsInt();
         if (number == 0 || number == committed.incarnation()) {

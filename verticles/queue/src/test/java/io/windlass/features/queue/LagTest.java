@@ -1,6 +1,5 @@
 package io.windlass.features.queue;
 
-import static io.windlass.features.queue.SeveralLogsTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -43,7 +42,9 @@ class LagTest {
         user.queue.call("POST /v1/groups/{group}/leave", "group", "g", "member", "m");
 
         assertEquals(3, meter());
-        assertEquals(List.of("1", "2"), values(user.queue.call("GET /v1/groups/{group}", "group", "g"), "lag"));
+        assertEquals(
+                List.of("1", "2"),
+                SeveralLogsTest.values(user.queue.call("GET /v1/groups/{group}", "group", "g"), "lag"));
     }
 
     @Test
@@ -59,8 +60,9 @@ class LagTest {
         assertLag(1);
 
         Answer parts = user.queue.call("GET /v1/topics/{topic}/partitions", "topic", "jobs");
-        long end = Long.parseLong(values(parts, "end_offset").get(0));
-        assertEquals(3, end - Long.parseLong(values(parts, "skipped").get(0)));
+        long end = Long.parseLong(SeveralLogsTest.values(parts, "end_offset").get(0));
+        assertEquals(
+                3, end - Long.parseLong(SeveralLogsTest.values(parts, "skipped").get(0)));
         user.checkReplay();
     }
 
@@ -91,7 +93,7 @@ class LagTest {
     private void assertLag(long messages) {
         assertEquals(
                 List.of(Long.toString(messages)),
-                values(user.queue.call("GET /v1/groups/{group}", "group", "g"), "lag"));
+                SeveralLogsTest.values(user.queue.call("GET /v1/groups/{group}", "group", "g"), "lag"));
         assertEquals(messages, meter());
     }
 

@@ -1,6 +1,5 @@
 package io.windlass.features.queue;
 
-import static io.windlass.features.queue.SeveralLogsTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -42,9 +41,9 @@ class SpreadTopicsTest {
 
     @Test
     void resultsHaveTheOrderOfTheRequestAndTheTopicIsListedOnce() {
-        assertEquals(List.of("5", "0", "1", "5"), values(send(5, 0, 1, 5), "partition"));
+        assertEquals(List.of("5", "0", "1", "5"), SeveralLogsTest.values(send(5, 0, 1, 5), "partition"));
         assertEquals(List.of("1", "1", "0", "0", "0", "2"), ends());
-        assertEquals(List.of("orders"), values(queue.call("GET /v1/topics"), "topic"));
+        assertEquals(List.of("orders"), SeveralLogsTest.values(queue.call("GET /v1/topics"), "topic"));
     }
 
     @Test
@@ -77,7 +76,8 @@ class SpreadTopicsTest {
         for (long partition = 0; partition < 3; partition++) {
             assertEquals(
                     List.of("0"),
-                    values(post(List.of(Map.of("partition", partition, "message_id", "m"))), "partition"));
+                    SeveralLogsTest.values(
+                            post(List.of(Map.of("partition", partition, "message_id", "m"))), "partition"));
         }
         assertEquals(List.of("1", "0", "0", "0", "0", "0"), ends());
     }
@@ -99,7 +99,8 @@ class SpreadTopicsTest {
     @Test
     void deadLettersOfAllLogsAreListedInPagesAndRedriven() {
         send(0, 1, 2);
-        List<String> receipts = values(group("poll", "member", "m", "topics", List.of("orders")), "receipt");
+        List<String> receipts =
+                SeveralLogsTest.values(group("poll", "member", "m", "topics", List.of("orders")), "receipt");
         group("nack", "receipts", receipts);
 
         Answer first = queue.call("GET /v1/topics/{topic}/dead-letters", "topic", "orders", "limit", "2");
@@ -108,16 +109,16 @@ class SpreadTopicsTest {
                 "topic",
                 "orders",
                 "cursor",
-                values(first, "next_cursor").get(0));
+                SeveralLogsTest.values(first, "next_cursor").get(0));
         assertEquals(
                 List.of("0", "1", "2"),
                 Stream.of(first, second)
-                        .flatMap(page -> values(page, "partition").stream())
+                        .flatMap(page -> SeveralLogsTest.values(page, "partition").stream())
                         .sorted()
                         .toList());
         assertEquals(
                 List.of("3"),
-                values(
+                SeveralLogsTest.values(
                         queue.call(
                                 "POST /v1/topics/{topic}/dead-letters/redrive", "topic", "orders", "reason", "mended"),
                         "redriven"));
@@ -161,6 +162,6 @@ class SpreadTopicsTest {
     }
 
     private List<String> ends() {
-        return values(queue.call("GET /v1/topics/{topic}/partitions", "topic", "orders"), "end_offset");
+        return SeveralLogsTest.values(queue.call("GET /v1/topics/{topic}/partitions", "topic", "orders"), "end_offset");
     }
 }

@@ -59,20 +59,22 @@ public final class ReplyCodec {
         }
         DocumentRecorder out = new DocumentRecorder(sink);
         Answer answer = reply.answer();
-        if (answer instanceof Answer.Accepted accepted) {
-            sink.u8(ACCEPTED).u16(accepted.success().status());
-            out.document(accepted.document());
-        } else if (answer instanceof Rejected rejected) {
-            sink.u8(REJECTED).u16(rejected.rejection().number());
-            out.document(rejected.members());
-        } else if (answer instanceof Malformed malformed) {
-            sink.u8(MALFORMED)
-                    .longText(malformed.code())
-                    .longText(malformed.field())
-                    .longText(malformed.detail());
-        } else {
-            Unavailable unavailable = (Unavailable) answer;
-            sink.u8(UNAVAILABLE).u16(unavailable.reason().number()).longText(unavailable.detail());
+        switch (answer) {
+            case Answer.Accepted accepted -> {
+                sink.u8(ACCEPTED).u16(accepted.success().status());
+                out.document(accepted.document());
+            }
+            case Rejected rejected -> {
+                sink.u8(REJECTED).u16(rejected.rejection().number());
+                out.document(rejected.members());
+            }
+            case Malformed malformed ->
+                sink.u8(MALFORMED)
+                        .longText(malformed.code())
+                        .longText(malformed.field())
+                        .longText(malformed.detail());
+            case Unavailable unavailable ->
+                sink.u8(UNAVAILABLE).u16(unavailable.reason().number()).longText(unavailable.detail());
         }
     }
 

@@ -31,7 +31,7 @@ final class BackgroundTurns {
     private void schedule() {
         if (!isScheduled && !tasks.isEmpty()) {
             isScheduled = true;
-            var unused = loop.nettyEventLoop().schedule(() -> loop.dispatch(this::turn), 0, TimeUnit.NANOSECONDS);
+            var _ = loop.nettyEventLoop().schedule(() -> loop.dispatch(this::turn), 0, TimeUnit.NANOSECONDS);
         }
     }
 

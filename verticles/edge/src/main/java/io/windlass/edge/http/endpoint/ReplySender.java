@@ -57,7 +57,7 @@ record ReplySender(EndpointHandler<?> handler, HttpServerResponse response, long
 
     void sendEmpty(int status) {
         if (!response.ended()) {
-            var unused = response.setStatusCode(status).end();
+            var _ = response.setStatusCode(status).end();
         }
         answered(status);
     }

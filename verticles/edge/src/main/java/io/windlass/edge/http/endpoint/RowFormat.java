@@ -46,6 +46,7 @@ enum RowFormat {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         void write(ListedRows.Shape shape, List<? extends Document> rows, Buffer out) {
             List<Document> features = rows.stream().map(PointFeature::of).toList();
             JsonWriter.writeAll(out, features, row -> row == features.get(0) ? "" : ",", "");

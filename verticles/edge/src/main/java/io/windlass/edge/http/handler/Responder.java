@@ -43,7 +43,7 @@ public final class Responder {
             describe(response, reply);
             return send(response, Problem.of(reply.answer()));
         }
-        var unused = send(response, reply, MediaTypes.JSON, JsonWriter.write(accepted.document()));
+        var _ = send(response, reply, MediaTypes.JSON, JsonWriter.write(accepted.document()));
         return accepted.success().status();
     }
 

@@ -11,6 +11,7 @@ final class Rendering {
     private Document newest;
     private byte[] text;
 
+    @SuppressWarnings("ReferenceEquality")
     byte[] of(Document message) {
         if (message != newest) {
             text = JsonWriter.write(message).getBytes();

@@ -82,17 +82,19 @@ final class StreamService {
 
     private Optional<Problem> find(StreamRequest request, String id, Consumer<StreamAnswer> answer) {
         PathTrie.Match<HttpHandler> match = handlers.find(request.method(), request.path());
-        if (match instanceof PathTrie.Match.Found<HttpHandler> found
-                && found.target() instanceof EndpointHandler<?> handler) {
-            return call(handler, found, request, reply -> answer.accept(StreamAnswer.reply(id, reply)));
-        } else if (match instanceof PathTrie.Match.OtherMethod<HttpHandler> other) {
-            String allowed = String.join(", ", other.allowed());
-            return Optional.of(Problem.of(ProblemKind.METHOD_NOT_ALLOWED, "the path takes " + allowed));
-        } else if (match instanceof PathTrie.Match.BadEncoding<HttpHandler>) {
-            return Optional.of(Problem.of(
-                    ProblemKind.ofMalformed(QueryString.MALFORMED), "the path is not percent-encoded UTF-8"));
-        }
-        return Optional.of(Problem.of(ProblemKind.NOT_FOUND, "there is no endpoint at this path"));
+        return switch (match) {
+            case PathTrie.Match.Found<HttpHandler> found
+            when found.target() instanceof EndpointHandler<?> handler ->
+                call(handler, found, request, reply -> answer.accept(StreamAnswer.reply(id, reply)));
+            case PathTrie.Match.OtherMethod<HttpHandler> other -> {
+                String allowed = String.join(", ", other.allowed());
+                yield Optional.of(Problem.of(ProblemKind.METHOD_NOT_ALLOWED, "the path takes " + allowed));
+            }
+            case PathTrie.Match.BadEncoding<HttpHandler> _ ->
+                Optional.of(Problem.of(
+                        ProblemKind.ofMalformed(QueryString.MALFORMED), "the path is not percent-encoded UTF-8"));
+            default -> Optional.of(Problem.of(ProblemKind.NOT_FOUND, "there is no endpoint at this path"));
+        };
     }
 
     private Optional<Problem> call(

@@ -34,6 +34,6 @@ public final class ContextLoop implements Loop {
     @Override
     public void afterInput(Runnable task) {
         ContextInternal own = (ContextInternal) context;
-        var unused = own.nettyEventLoop().schedule(() -> own.dispatch(task), 0, TimeUnit.NANOSECONDS);
+        var _ = own.nettyEventLoop().schedule(() -> own.dispatch(task), 0, TimeUnit.NANOSECONDS);
     }
 }

@@ -48,7 +48,7 @@ public class LoopVerticle extends VerticleBase implements Loop {
 
     @Override
     public void schedule(Runnable task, long delayNanos) {
-        var unused = thread.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
+        var _ = thread.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

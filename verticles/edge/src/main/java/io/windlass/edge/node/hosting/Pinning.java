@@ -112,7 +112,7 @@ public final class Pinning {
 
     private void releaseSoon() {
         for (int millis : RELEASE_MILLIS) {
-            var unused = helper.schedule(this::release, millis, TimeUnit.MILLISECONDS);
+            var _ = helper.schedule(this::release, millis, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -21,14 +21,11 @@ public record OutsideCalls(HttpCalls http, NodeCalls node, Function<Announcement
         implements Outside {
     @Override
     public void send(OutboundCall call, Consumer<CallResult> onResult) {
-        if (call instanceof HttpCall request) {
-            http.send(request, onResult);
-        } else if (call instanceof MailCall mail) {
-            http.send(mail, onResult);
-        } else if (call instanceof Announcement announcement) {
-            node.send(announcements.apply(announcement), onResult);
-        } else {
-            node.send((NodeCall) call, onResult);
+        switch (call) {
+            case HttpCall request -> http.send(request, onResult);
+            case MailCall mail -> http.send(mail, onResult);
+            case Announcement announcement -> node.send(announcements.apply(announcement), onResult);
+            case NodeCall own -> node.send(own, onResult);
         }
     }
 }

@@ -71,18 +71,15 @@ record CallRun<S>(
     }
 
     private void serve(ReplyWay<Reply> way) {
-        if (verb instanceof Verb.Submit<S> submit) {
-            submissions.submit(feature, submit.reader().read(request), way);
-        } else if (verb instanceof Verb.Ask<S> ask) {
-            read((freshness, then) -> run(ask.reader().read(request), freshness, then), way);
-        } else if (verb instanceof Verb.Run<S> run) {
-            run(run.reader().read(request), Freshness.NEWEST, way);
-        } else if (verb instanceof Verb.Watch<S> watch) {
-            run(watch.reader().read(request).then(watching -> Read.good(watching.first())), Freshness.NEWEST, way);
-        } else if (verb instanceof Verb.AtDesk<S> atDesk) {
-            service.desks().ask(feature, atDesk, request, way);
-        } else {
-            read((freshness, then) -> scan((Verb.Scan<S>) verb, freshness, then), way);
+        switch (verb) {
+            case Verb.Submit<S> submit ->
+                submissions.submit(feature, submit.reader().read(request), way);
+            case Verb.Ask<S> ask -> read((freshness, then) -> run(ask.reader().read(request), freshness, then), way);
+            case Verb.Run<S> run -> run(run.reader().read(request), Freshness.NEWEST, way);
+            case Verb.Watch<S> watch ->
+                run(watch.reader().read(request).then(watching -> Read.good(watching.first())), Freshness.NEWEST, way);
+            case Verb.AtDesk<S> atDesk -> service.desks().ask(feature, atDesk, request, way);
+            default -> read((freshness, then) -> scan((Verb.Scan<S>) verb, freshness, then), way);
         }
     }
 

@@ -40,21 +40,19 @@ record EmptyGroupRun<S>(
     }
 
     void call(Verb<S> verb, Request request, ReplyWay<Reply> way) {
-        if (verb instanceof Verb.Ask<S> ask) {
-            run(ask.reader().read(request), way);
-        } else if (verb instanceof Verb.Run<S> run) {
-            run(run.reader().read(request), way);
-        } else if (verb instanceof Verb.Watch<S> watch) {
-            run(watch.reader().read(request).then(watching -> Read.good(watching.first())), way);
-        } else if (verb instanceof Verb.Scan<S> scan) {
-            scan.plan()
-                    .apply(request)
-                    .ifPresentOrElse(
-                            plan -> run(Read.good(plan), way),
-                            () -> way.accept(
-                                    reply(rows.scan(partitions, scan.survey().apply(request)))));
-        } else {
-            way.accept(Reply.of(((Verb.AtDesk<S>) verb).whenEmpty().orElseThrow()));
+        switch (verb) {
+            case Verb.Ask<S> ask -> run(ask.reader().read(request), way);
+            case Verb.Run<S> run -> run(run.reader().read(request), way);
+            case Verb.Watch<S> watch ->
+                run(watch.reader().read(request).then(watching -> Read.good(watching.first())), way);
+            case Verb.Scan<S> scan ->
+                scan.plan()
+                        .apply(request)
+                        .ifPresentOrElse(
+                                plan -> run(Read.good(plan), way),
+                                () -> way.accept(reply(
+                                        rows.scan(partitions, scan.survey().apply(request)))));
+            default -> way.accept(Reply.of(((Verb.AtDesk<S>) verb).whenEmpty().orElseThrow()));
         }
     }
 
@@ -107,16 +105,14 @@ record EmptyGroupRun<S>(
         Mailbox<Runnable> home = callers.home();
         Consumer<Answer> resume =
                 answer -> home.put(() -> way.attempt(() -> step(pending.next().apply(answer), way)));
-        if (pending.action() instanceof Plan.Ask<S> ask) {
-            askAll(
-                    ask.inquiries().stream().map(Read::good).toList(),
-                    replies -> resume.accept(PlanRun.decisive(replies).answer()));
-        } else if (pending.action() instanceof Plan.Call<S> call) {
-            call.work().accept(() -> resume.accept(Plan.OK));
-        } else if (pending.action() instanceof Plan.Reserve<S>) {
-            resume.accept(Plan.OK);
-        } else {
-            service.runInGroup(feature, count -> pending, way);
+        switch (pending.action()) {
+            case Plan.Ask<S> ask ->
+                askAll(
+                        ask.inquiries().stream().map(Read::good).toList(),
+                        replies -> resume.accept(PlanRun.decisive(replies).answer()));
+            case Plan.Call<S> call -> call.work().accept(() -> resume.accept(Plan.OK));
+            case Plan.Reserve<S> _ -> resume.accept(Plan.OK);
+            default -> service.runInGroup(feature, count -> pending, way);
         }
     }
 

@@ -153,7 +153,7 @@ public final class DeskRun implements OpenDesk {
 
     /** The event loop reads its sockets before a scheduled task, even if the delay is 0. */
     private void schedule(Runnable task, long delayNanos) {
-        var unused = loop.nettyEventLoop().schedule(() -> loop.dispatch(task), delayNanos, TimeUnit.NANOSECONDS);
+        var _ = loop.nettyEventLoop().schedule(() -> loop.dispatch(task), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     private static void attempt(Runnable part) {

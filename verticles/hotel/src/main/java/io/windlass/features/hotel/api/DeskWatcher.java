@@ -74,6 +74,7 @@ public final class DeskWatcher implements Watcher<Hotels> {
 
     /** The first call returns all reservations and their total. */
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<Document> news(Hotels committed) {
         int number = committed.hotels.get(hotel).number();
         if (committed.stays.changes(number) == changes) {

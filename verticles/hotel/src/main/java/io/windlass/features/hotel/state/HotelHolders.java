@@ -15,27 +15,18 @@ public final class HotelHolders {
 
     /** The holder of a committed row; empty for the partition's own rows. */
     public static Optional<Holder> ofRow(Hotels committed, Object row) {
-        if (row instanceof NightBlock block) {
-            return ofRoomType(committed, block.id().roomType());
-        } else if (row instanceof Night night) {
-            return ofRoomType(committed, night.id().roomType());
-        } else if (row instanceof Hotel hotel) {
-            return of(hotel.id());
-        } else if (row instanceof HotelTerms terms) {
-            return of(terms.id());
-        } else if (row instanceof RoomType type) {
-            return of(type.id().hotel());
-        } else if (row instanceof UnpaidRooms unpaid) {
-            return of(unpaid.id().hotel());
-        } else if (row instanceof Reservation reservation) {
-            return of(reservation.id().hotelId());
-        } else if (row instanceof Bill bill) {
-            return of(bill.id().hotelId());
-
-        } else if (row instanceof StayWebhook webhook) {
-            return of(webhook.reservation().hotelId());
-        }
-        return committed.older.holder(row);
+        return switch (row) {
+            case NightBlock block -> ofRoomType(committed, block.id().roomType());
+            case Night night -> ofRoomType(committed, night.id().roomType());
+            case Hotel hotel -> of(hotel.id());
+            case HotelTerms terms -> of(terms.id());
+            case RoomType type -> of(type.id().hotel());
+            case UnpaidRooms unpaid -> of(unpaid.id().hotel());
+            case Reservation reservation -> of(reservation.id().hotelId());
+            case Bill bill -> of(bill.id().hotelId());
+            case StayWebhook webhook -> of(webhook.reservation().hotelId());
+            default -> committed.older.holder(row);
+        };
     }
 
     private static Optional<Holder> ofRoomType(Hotels committed, int number) {

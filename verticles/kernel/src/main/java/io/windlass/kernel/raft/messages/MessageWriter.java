@@ -90,29 +90,28 @@ public final class MessageWriter {
     }
 
     private static Sink small(RaftMessage message, String receiver) {
-        if (message instanceof AppendEntriesSuccessResponse done) {
-            return open(Kind.APPENDED, message, receiver)
-                    .u64(done.getLastLogIndex())
-                    .u64(done.getQuerySequenceNumber())
-                    .u64(done.getFlowControlSequenceNumber());
-        } else if (message instanceof AppendEntriesFailureResponse refused) {
-            return open(Kind.REFUSED, message, receiver)
-                    .u64(refused.getExpectedNextIndex())
-                    .u64(refused.getQuerySequenceNumber())
-                    .u64(refused.getFlowControlSequenceNumber());
-        } else if (message instanceof VoteRequest vote) {
-            return last(Kind.VOTE, vote, vote.getLastLogTerm(), vote.getLastLogIndex(), receiver)
-                    .u8(vote.isSticky() ? 1 : 0);
-        } else if (message instanceof VoteResponse voted) {
-            return open(Kind.VOTED, voted, receiver).u8(voted.isGranted() ? 1 : 0);
-        } else if (message instanceof PreVoteRequest vote) {
-            return last(Kind.PRE_VOTE, vote, vote.getLastLogTerm(), vote.getLastLogIndex(), receiver);
-        } else if (message instanceof PreVoteResponse voted) {
-            return open(Kind.PRE_VOTED, voted, receiver).u8(voted.isGranted() ? 1 : 0);
-        } else if (message instanceof TriggerLeaderElectionRequest elect) {
-            return last(Kind.ELECT, elect, elect.getLastLogTerm(), elect.getLastLogIndex(), receiver);
-        }
-        throw new Invariant("a message that is never sent: " + message.getClass());
+        return switch (message) {
+            case AppendEntriesSuccessResponse done ->
+                open(Kind.APPENDED, message, receiver)
+                        .u64(done.getLastLogIndex())
+                        .u64(done.getQuerySequenceNumber())
+                        .u64(done.getFlowControlSequenceNumber());
+            case AppendEntriesFailureResponse refused ->
+                open(Kind.REFUSED, message, receiver)
+                        .u64(refused.getExpectedNextIndex())
+                        .u64(refused.getQuerySequenceNumber())
+                        .u64(refused.getFlowControlSequenceNumber());
+            case VoteRequest vote ->
+                last(Kind.VOTE, vote, vote.getLastLogTerm(), vote.getLastLogIndex(), receiver)
+                        .u8(vote.isSticky() ? 1 : 0);
+            case VoteResponse voted -> open(Kind.VOTED, voted, receiver).u8(voted.isGranted() ? 1 : 0);
+            case PreVoteRequest vote ->
+                last(Kind.PRE_VOTE, vote, vote.getLastLogTerm(), vote.getLastLogIndex(), receiver);
+            case PreVoteResponse voted -> open(Kind.PRE_VOTED, voted, receiver).u8(voted.isGranted() ? 1 : 0);
+            case TriggerLeaderElectionRequest elect ->
+                last(Kind.ELECT, elect, elect.getLastLogTerm(), elect.getLastLogIndex(), receiver);
+            default -> throw new Invariant("a message that is never sent: " + message.getClass());
+        };
     }
 
     private static Sink last(Kind kind, RaftMessage message, int lastTerm, long lastIndex, String receiver) {

@@ -179,6 +179,7 @@ public final class LeaderboardFields {
     private record Clearable<T>(BiFunction<String, Object, Read<T>> reader, T cleared, String jsonType, int lengthMax)
             implements FieldType<T> {
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public Read<T> read(String name, Object raw) {
             return raw == NULL ? Read.good(cleared) : reader.apply(name, raw);
         }

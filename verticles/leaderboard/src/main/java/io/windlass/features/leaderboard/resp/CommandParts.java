@@ -105,6 +105,7 @@ final class CommandParts {
      * @param before the number of arguments before the first member
      * @param words the number of arguments per member
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static List<List<String>> ofMembers(List<String> arguments, int before, int words) {
         if (arguments.size() - before <= words) {
             return List.of(arguments);

@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import static io.windlass.features.leaderboard.core.BoardGroup.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,9 +51,9 @@ class FreedKeysTest {
         addAndEmpty("match", 1_010);
         boards.age();
         assertEquals(1_101, boards.rows().get("leaderboards"));
-        assertEquals(List.of("0"), values(boards.call("GET", ""), "total"));
+        assertEquals(List.of("0"), BoardGroup.values(boards.call("GET", ""), "total"));
         boards.call("POST", "/scores", "user", "bob", "delta", 2L, "event_id", "e", "name", "Bob");
-        assertEquals(List.of("Bob"), values(boards.call("GET", ""), "name"));
+        assertEquals(List.of("Bob"), BoardGroup.values(boards.call("GET", ""), "name"));
         boards.call("DELETE", "");
         boards.settle();
         assertEquals("leaderboard-not-found {}", boards.call("POST", "/scores", "user", "bob", "delta", 2L));
@@ -81,7 +80,7 @@ class FreedKeysTest {
 
         assertEquals(Optional.of(before), live.decided().find(BoardKeys.name(0, "race")));
         boards.call("POST", "/scores", report);
-        assertEquals(List.of(hasReport ? "0" : "1"), values(boards.call("GET", ""), "total"));
+        assertEquals(List.of(hasReport ? "0" : "1"), BoardGroup.values(boards.call("GET", ""), "total"));
     }
 
     @Test
@@ -90,7 +89,8 @@ class FreedKeysTest {
             boards.open();
             assertEquals(
                     List.of("" + score),
-                    values(boards.call("POST", "/scores", "user", "bob", "score", score, "event_id", "e"), "score"));
+                    BoardGroup.values(
+                            boards.call("POST", "/scores", "user", "bob", "score", score, "event_id", "e"), "score"));
             boards.call("DELETE", "");
             boards.settle();
         }
@@ -118,7 +118,7 @@ class FreedKeysTest {
         }
         assertEquals(told, notices(0).subList(0, told.size()));
         assertTrue(told.toString().contains("race4:4"));
-        assertEquals(List.of("ann"), values(boards.call("GET", "", "id", "lasting"), "user"));
+        assertEquals(List.of("ann"), BoardGroup.values(boards.call("GET", "", "id", "lasting"), "user"));
     }
 
     private List<String> notices(int from) {

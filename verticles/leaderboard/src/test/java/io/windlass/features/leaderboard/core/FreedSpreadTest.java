@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import static io.windlass.features.leaderboard.core.BoardGroup.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -127,6 +126,6 @@ class FreedSpreadTest {
         for (long i = 0; i < 6; i++) {
             group.call("POST", "/scores", "user", "u" + i, "score", i, "name", "N", "event_id", "e");
         }
-        assertEquals(List.of("u5", "u4", "u3", "u2", "u1", "u0"), values(group.call("GET", ""), "user"));
+        assertEquals(List.of("u5", "u4", "u3", "u2", "u1", "u0"), BoardGroup.values(group.call("GET", ""), "user"));
     }
 }

@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import static io.windlass.features.leaderboard.core.BoardGroup.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -132,15 +131,17 @@ class PastSeasonsTest {
         assertEquals("season-running {}", archived.call("DELETE", SEASON, "season", "4"));
         assertEquals("season-not-found {}", archived.call("DELETE", SEASON, "season", "5"));
         for (String season : List.of("3", "1")) {
-            assertEquals(List.of(season), values(archived.call("DELETE", SEASON, "season", season), "season"));
+            assertEquals(
+                    List.of(season), BoardGroup.values(archived.call("DELETE", SEASON, "season", season), "season"));
             assertEquals("season-not-found {}", archived.call("GET", "", "season", season));
         }
         archived.settle();
-        assertEquals(List.of("2"), values(archived.call("GET", "/seasons", "limit", "1"), "next_cursor"));
+        assertEquals(List.of("2"), BoardGroup.values(archived.call("GET", "/seasons", "limit", "1"), "next_cursor"));
         String list = archived.call("GET", "/seasons");
         assertEquals(
                 "[4, 2] [0, 1] [null]",
-                values(list, "season") + " " + values(list, "total") + " " + values(list, "next_cursor"));
+                BoardGroup.values(list, "season") + " " + BoardGroup.values(list, "total") + " "
+                        + BoardGroup.values(list, "next_cursor"));
         assertEquals(null, archived.rows().get("scores"));
         assertEquals(
                 Map.of("single", 2L, "hash", 4L, "range", 8L).get(partition),
@@ -165,7 +166,7 @@ class PastSeasonsTest {
                 .forEach(command -> archived.group().submit(new Verb.Intent<>(Route.at(0), command)));
         archived.settle(end.nowNanos(), Optional::of);
         assertEquals(null, archived.rows().get("scores"));
-        assertEquals(List.of("ann"), values(archived.call("GET", "", "season", "1"), "user"));
+        assertEquals(List.of("ann"), BoardGroup.values(archived.call("GET", "", "season", "1"), "user"));
     }
 
     @ParameterizedTest
@@ -183,7 +184,7 @@ class PastSeasonsTest {
         assertEquals(PLAYERS - 2, archived.rows().get("player-names"));
 
         archived.call("POST", "/scores", "user", "u0", "score", 1L);
-        assertEquals(List.of("Renamed"), values(archived.call("GET", ""), "name"));
+        assertEquals(List.of("Renamed"), BoardGroup.values(archived.call("GET", ""), "name"));
         archived.call("DELETE", "");
         archived.settle();
         assertEquals(null, archived.rows().get("player-names"));
@@ -285,7 +286,7 @@ class PastSeasonsTest {
                     "N" + i,
                     "metadata",
                     Map.of("car", "x".repeat(i + 1)));
-            lastReports.put(user, values(answer, "position").get(0));
+            lastReports.put(user, BoardGroup.values(answer, "position").get(0));
         }
         both("POST", SEASON + "/end", "season", "1");
         both("POST", "/scores", "user", "u0", "score", 1L, "name", "Renamed");
@@ -300,11 +301,13 @@ class PastSeasonsTest {
             } else {
                 Object[] fields = {"user", user, "from", lastReports.get(user), "reason", "a bot", "season", "1"};
                 String answer = archived.call("POST", USER + "/revoke", fields);
-                assertEquals(values(kept.call("POST", USER + "/revoke", fields), "score"), values(answer, "score"));
+                assertEquals(
+                        BoardGroup.values(kept.call("POST", USER + "/revoke", fields), "score"),
+                        BoardGroup.values(answer, "score"));
                 if (answer.contains("rank\"")) {
                     assertEquals(
-                            values(kept.call("GET", USER, "user", user, "season", "1"), "rank"),
-                            values(answer, "rank"));
+                            BoardGroup.values(kept.call("GET", USER, "user", user, "season", "1"), "rank"),
+                            BoardGroup.values(answer, "rank"));
                 }
             }
         }
@@ -337,7 +340,7 @@ class PastSeasonsTest {
         StringBuilder all = new StringBuilder();
         String page = first.call("GET", "", "limit", "7", "season", "1");
         while (!page.contains("\"next_cursor\":null")) {
-            String cursor = values(page, "next_cursor").get(0);
+            String cursor = BoardGroup.values(page, "next_cursor").get(0);
             all.append(page.replace(cursor, ""));
             page = others.call("GET", "", "limit", "7", "cursor", cursor);
         }

@@ -155,7 +155,7 @@ class SpreadRanksProperties {
         assertEquals(
                 friends.stream()
                         .map(scores::get)
-                        .sorted(Comparator.comparing(score -> -sign * score))
+                        .sorted(Comparator.comparingLong(score -> -sign * score))
                         .toList(),
                 among.stream().map(Shown::score).toList());
         assertEquals(1, among.get(0).rank());

@@ -181,24 +181,28 @@ public final class Template {
     }
 
     private Exit run(TemplateNode node, Object data) {
-        if (node instanceof TemplateNode.Text plain) {
-            text.append(weighed(plain.text()));
-            links.follow(dialect == TemplateDialect.HTML ? plain.text() : "");
-        } else if (node instanceof TemplateNode.Value value) {
-            Object result = value.expression().evaluate(this, data);
-            if (!value.expression().assigns()) {
-                Object encoded = links.encoded(result, value.expression().isUrl());
-                text.append(weighed(dialect.printed(encoded, text)));
+        switch (node) {
+            case TemplateNode.Text plain -> {
+                text.append(weighed(plain.text()));
+                links.follow(dialect == TemplateDialect.HTML ? plain.text() : "");
             }
-        } else if (node instanceof TemplateNode.Call call) {
-            call(call.name(), call.argument().evaluate(this, data));
-        } else if (node instanceof TemplateNode.Jump jump) {
-            return jump.isBreak() ? Exit.BREAK : Exit.CONTINUE;
-        } else {
-            enter();
-            Exit exit = block((TemplateNode.Block) node, data);
-            variables.pop();
-            return exit;
+            case TemplateNode.Value value -> {
+                Object result = value.expression().evaluate(this, data);
+                if (!value.expression().assigns()) {
+                    Object encoded = links.encoded(result, value.expression().isUrl());
+                    text.append(weighed(dialect.printed(encoded, text)));
+                }
+            }
+            case TemplateNode.Call call -> call(call.name(), call.argument().evaluate(this, data));
+            case TemplateNode.Jump jump -> {
+                return jump.isBreak() ? Exit.BREAK : Exit.CONTINUE;
+            }
+            case TemplateNode.Block block -> {
+                enter();
+                Exit exit = block(block, data);
+                variables.pop();
+                return exit;
+            }
         }
         return Exit.END;
     }

@@ -91,16 +91,9 @@ public final class Numbers {
         return shortest(value).toPlainString();
     }
 
-    /**
-     * The shortest decimal that reads back as the value: Java 17 writes a digit too many at times.
-     */
+    /** The shortest decimal that reads back as the value. */
     private static BigDecimal shortest(double value) {
-        BigDecimal written = new BigDecimal(Double.toString(value)).stripTrailingZeros();
-        if (written.precision() < 17) {
-            return written;
-        }
-        BigDecimal shorter = new BigDecimal(value).round(new MathContext(16)).stripTrailingZeros();
-        return shorter.doubleValue() == value ? shorter : written;
+        return BigDecimal.valueOf(value).stripTrailingZeros();
     }
 
     public static boolean isNumber(String text) {

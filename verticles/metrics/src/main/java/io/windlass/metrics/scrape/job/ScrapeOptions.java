@@ -83,7 +83,7 @@ public record ScrapeOptions(
     /** The labels of the target win; those of the series get a free name {@code exported_...}. */
     private static void impose(Labels target, Map<String, String> labels) {
         Map<String, String> replaced =
-                new TreeMap<>(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+                new TreeMap<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
         for (int i = 0; i < target.size(); i++) {
             String value = labels.put(target.name(i), target.value(i));
             if (value != null) {

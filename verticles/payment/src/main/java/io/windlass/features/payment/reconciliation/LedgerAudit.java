@@ -58,6 +58,7 @@ public record LedgerAudit(
             String posted) {}
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<AccountMismatch> part(Cut cut, Moment moment) {
         Map<String, ExpectedBalances.Expected> expected = ExpectedBalances.of(cut, tenant);
         if (expected.isEmpty()) {

@@ -32,8 +32,6 @@ import java.util.stream.Stream;
  * @param count the number of logs
  */
 public record Logs(int tenant, int count, Spreading spread) {
-    /** The logs of a tenant that has no spread topic, or where that does not matter. */
-
     /** A success without members. */
     public static final Answer DONE = Answer.done();
 

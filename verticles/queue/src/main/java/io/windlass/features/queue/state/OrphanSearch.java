@@ -52,6 +52,7 @@ public final class OrphanSearch {
         private long rowsLeft;
 
         /** Goes from the last row to the first, since a removal moves the last row into the gap. */
+        @SuppressWarnings("MixedMutabilityReturnType")
         <K, R> List<K> slice(Records<K, R> rows, ToIntFunction<R> topic, Deadlines deadlines) {
             if (rowsLeft == 0) {
                 if (cleanChanges == topics.changes()) {

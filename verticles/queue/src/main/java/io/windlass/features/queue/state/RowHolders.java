@@ -26,30 +26,20 @@ public final class RowHolders {
 
     /** Empty for the rows of a tenant or the log, and for those that a deletion has left for the sweep. */
     public Optional<Holder> of(Object row) {
-        if (row instanceof TopicRow owned) {
-            return topics.numbered(owned.topicNumber()).flatMap(this::of);
-        } else if (row instanceof Topic topic) {
-            return Optional.of(topic.id().holder());
-        } else if (row instanceof Group group) {
-            return Optional.of(group.id().holder());
-        } else if (row instanceof GroupMember member) {
-            return ofGroup(member.id().group());
-        } else if (row instanceof RosterEntry entry) {
-            return ofGroup(entry.group());
-        } else if (row instanceof Progress progress) {
-            return ofGroup(progress.id());
-        } else if (row instanceof OpenKeys keys) {
-            return ofGroup(keys.id());
-        } else if (row instanceof PolledLane polled) {
-            return ofGroup(polled.id());
-        } else if (row instanceof Backlog backlog) {
-            return ofGroup(backlog.id().progress());
-        } else if (row instanceof Delivery delivery) {
-            return ofGroup(delivery.id().progress());
-        } else if (row instanceof DeadLetter letter) {
-            return ofGroup(letter.id().progress());
-        }
-        return Optional.empty();
+        return switch (row) {
+            case TopicRow owned -> topics.numbered(owned.topicNumber()).flatMap(this::of);
+            case Topic topic -> Optional.of(topic.id().holder());
+            case Group group -> Optional.of(group.id().holder());
+            case GroupMember member -> ofGroup(member.id().group());
+            case RosterEntry entry -> ofGroup(entry.group());
+            case Progress progress -> ofGroup(progress.id());
+            case OpenKeys keys -> ofGroup(keys.id());
+            case PolledLane polled -> ofGroup(polled.id());
+            case Backlog backlog -> ofGroup(backlog.id().progress());
+            case Delivery delivery -> ofGroup(delivery.id().progress());
+            case DeadLetter letter -> ofGroup(letter.id().progress());
+            default -> Optional.empty();
+        };
     }
 
     private Optional<Holder> ofGroup(int number) {

@@ -1,10 +1,10 @@
 package io.windlass.features.queue.http;
 
-import static io.windlass.features.queue.SeveralLogsTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.QueueFeature;
+import io.windlass.features.queue.SeveralLogsTest;
 import io.windlass.features.queue.batch.BatchWriter;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -45,17 +45,22 @@ class AddedLogsTest {
     @Test
     void aCursorOfDeadLettersGoesOnIntoTheAddedLogs() {
         bury(0, 0);
-        String cursor = values(topic("GET", "/dead-letters", "limit", "1"), "next_cursor")
+        String cursor = SeveralLogsTest.values(topic("GET", "/dead-letters", "limit", "1"), "next_cursor")
                 .get(0);
         grow();
         assertEquals(
                 List.of("0"),
-                values(topic("POST", "/dead-letters/redrive", "reason", "none", "group", "other"), "redriven"));
+                SeveralLogsTest.values(
+                        topic("POST", "/dead-letters/redrive", "reason", "none", "group", "other"), "redriven"));
         topic("PUT", "", "partitions", 3L);
         bury(1, 2);
 
-        assertEquals(List.of("0", "1", "2"), values(topic("GET", "/dead-letters", "cursor", cursor), "partition"));
-        assertEquals(List.of("4"), values(topic("POST", "/dead-letters/redrive", "reason", "mended"), "redriven"));
+        assertEquals(
+                List.of("0", "1", "2"),
+                SeveralLogsTest.values(topic("GET", "/dead-letters", "cursor", cursor), "partition"));
+        assertEquals(
+                List.of("4"),
+                SeveralLogsTest.values(topic("POST", "/dead-letters/redrive", "reason", "mended"), "redriven"));
     }
 
     @Test
@@ -75,7 +80,7 @@ class AddedLogsTest {
         assertEquals(
                 List.of("0", "1", "2"),
                 live.found().stream()
-                        .flatMap(one -> values(Answer.done(one), "partition").stream())
+                        .flatMap(one -> SeveralLogsTest.values(Answer.done(one), "partition").stream())
                         .toList());
     }
 
@@ -126,7 +131,7 @@ class AddedLogsTest {
         send(0);
 
         assertEquals(List.of("1", "0"), ends());
-        assertEquals(List.of(ID.topic()), values(queue.call("GET /v1/topics"), "topic"));
+        assertEquals(List.of(ID.topic()), SeveralLogsTest.values(queue.call("GET /v1/topics"), "topic"));
         assertEquals(
                 List.of(1L, 1L),
                 logs.stream().skip(1).map(log -> log.shared().number()).toList());
@@ -151,11 +156,11 @@ class AddedLogsTest {
         send(partitions);
         Answer polled =
                 queue.call("POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of(ID.topic()));
-        queue.call("POST /v1/groups/{group}/nack", "group", "g", "receipts", values(polled, "receipt"));
+        queue.call("POST /v1/groups/{group}/nack", "group", "g", "receipts", SeveralLogsTest.values(polled, "receipt"));
     }
 
     private List<String> ends() {
-        return values(topic("GET", "/partitions"), "end_offset");
+        return SeveralLogsTest.values(topic("GET", "/partitions"), "end_offset");
     }
 
     private Answer topic(String method, String path, Object... fields) {

@@ -1,10 +1,10 @@
 package io.windlass.features.queue.http;
 
-import static io.windlass.features.queue.SeveralLogsTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.windlass.features.queue.QueueFeature;
+import io.windlass.features.queue.SeveralLogsTest;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -109,9 +109,10 @@ class AddedPartitionsTest {
                 "keys",
                 "limit",
                 limit);
-        List<String> keys = values(answer, "key");
-        List<String> given = values(answer, "receipt");
-        assertEquals(keys.stream().map(key -> unfinished.get(key).peek()).toList(), values(answer, "value"));
+        List<String> keys = SeveralLogsTest.values(answer, "key");
+        List<String> given = SeveralLogsTest.values(answer, "receipt");
+        assertEquals(
+                keys.stream().map(key -> unfinished.get(key).peek()).toList(), SeveralLogsTest.values(answer, "value"));
         for (int i = 0; i < keys.size(); i++) {
             assertNull(receipts.put(keys.get(i), given.get(i)));
         }

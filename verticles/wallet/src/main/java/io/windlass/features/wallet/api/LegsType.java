@@ -142,6 +142,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         return Read.good(legs);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static Read<Wanted> leg(String name, int index, Object raw) {
         if (raw instanceof Map<?, ?> leg) {
             Object word = leg.containsKey(OP) && leg.get(OP) != NULL ? leg.get(OP) : HoldLeg.Op.TRANSFER.word();

@@ -223,16 +223,14 @@ public final class BusinessEvents {
                     state);
         }
         String name;
-        if (event instanceof AccountEvent.AccountFrozen) {
-            name = EventNames.ACCOUNT_FROZEN;
-        } else if (event instanceof AccountEvent.AccountUnfrozen) {
-            name = EventNames.ACCOUNT_UNFROZEN;
-        } else if (event instanceof AccountEvent.AccountClosed) {
-            name = EventNames.ACCOUNT_CLOSED;
-        } else if (event instanceof AccountEvent.LimitSet || event instanceof AccountEvent.CustomerMade) {
-            name = EventNames.ACCOUNT_LIMIT_CHANGED;
-        } else {
-            return Optional.empty();
+        switch (event) {
+            case AccountEvent.AccountFrozen _ -> name = EventNames.ACCOUNT_FROZEN;
+            case AccountEvent.AccountUnfrozen _ -> name = EventNames.ACCOUNT_UNFROZEN;
+            case AccountEvent.AccountClosed _ -> name = EventNames.ACCOUNT_CLOSED;
+            case AccountEvent.LimitSet _, AccountEvent.CustomerMade _ -> name = EventNames.ACCOUNT_LIMIT_CHANGED;
+            default -> {
+                return Optional.empty();
+            }
         }
         AccountChange change = ((AccountEvent.Changed) event).change();
         AccountKind kind = state.profile(change.handle()).kind();

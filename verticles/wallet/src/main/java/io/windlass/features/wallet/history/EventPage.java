@@ -171,7 +171,7 @@ public final class EventPage implements Plan<Wallets> {
         }
         int generation = found.stream()
                 .min(Comparator.comparing((Part part) -> part.isOver(before))
-                        .thenComparing(part -> part.writer(before)))
+                        .thenComparingInt(part -> part.writer(before)))
                 .map(part -> Lineage.generation(part.writer(before)))
                 .orElseThrow();
         List<Part> parts = byWriter(found, before, generation);

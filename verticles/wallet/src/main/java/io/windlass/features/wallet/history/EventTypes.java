@@ -124,6 +124,7 @@ public final class EventTypes {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public Read<Optional<String>> read(String name, Object raw) {
             if (raw == NULL) {
                 return Read.good(Optional.empty());

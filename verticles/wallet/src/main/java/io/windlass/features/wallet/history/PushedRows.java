@@ -105,6 +105,7 @@ final class PushedRows implements PushedEvent<Wallets> {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<Row> rows(EventFilter<Wallets> filter) {
         StreamFilter wanted = (StreamFilter) filter;
         boolean isChanged = wanted.subject().equals(EventFilter.EVERYTHING) || changed.contains(wanted.subject());

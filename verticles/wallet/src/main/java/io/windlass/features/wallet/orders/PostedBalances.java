@@ -13,6 +13,7 @@ public final class PostedBalances {
     private PostedBalances() {}
 
     /** The posted minor units by account id; accounts that the partition lacks are left out. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static Map<String, Long> of(Cut cut, int tenant, Set<String> accountIds) {
         if (!cut.has(AccountRow.ROWS)) {
             return Map.of();

@@ -8,6 +8,7 @@ public final class OpenEntry {
     private int start;
     private int end;
 
+    @SuppressWarnings("ReferenceEquality")
     void set(long newSequence, long newTimeNanos, byte[] array, int from, int to) {
         sequence = newSequence;
         timeNanos = newTimeNanos;

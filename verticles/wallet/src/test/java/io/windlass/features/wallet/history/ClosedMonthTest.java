@@ -5,7 +5,6 @@ import static io.windlass.features.wallet.PartitionedWallet.in;
 import static io.windlass.features.wallet.PartitionedWallet.order;
 import static io.windlass.features.wallet.history.ValueDatesTest.leg;
 import static io.windlass.features.wallet.history.ValueDatesTest.rows;
-import static io.windlass.features.wallet.history.ValueDatesTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.wallet.PartitionedWallet;
@@ -50,7 +49,8 @@ class ClosedMonthTest {
     void aSentStatementIsReproducedAtItsTimeAfterLateBookingsAndASplit(int partitions) {
         open(partitions);
         List.of("a", "b", "c").forEach(id -> wallet.transfer(id, "bank", in(4), "7", "value_date", OLD));
-        String time = values("time", wallet.read(in(4), "/balance")).get(0);
+        String time =
+                ValueDatesTest.values("time", wallet.read(in(4), "/balance")).get(0);
         Supplier<List<String>> statements = () -> Stream.of("bank", in(4))
                 .flatMap(id -> Stream.of(
                         wallet.read(id, "/statement", "last_value_date", OLD, "at_time", time),
@@ -96,8 +96,8 @@ class ClosedMonthTest {
     void aReversalWithoutADateCountsNoEarlierThanAnOriginalThatIsDatedAhead(int partitions) {
         open(partitions);
         wallet.transfer("now", "bank", in(1), "7");
-        Instant now =
-                Instant.parse(values("time", wallet.read(in(1), "/balance")).get(0));
+        Instant now = Instant.parse(
+                ValueDatesTest.values("time", wallet.read(in(1), "/balance")).get(0));
         wallet.arriveAt(now);
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
         String ahead = today.plusDays(2).toString();
@@ -118,7 +118,7 @@ class ClosedMonthTest {
 
         refunds.forEach(refund -> finish(REVERSE, refund));
 
-        assertEquals(List.of("0.00", "0.00"), values("posted", before.get()));
+        assertEquals(List.of("0.00", "0.00"), ValueDatesTest.values("posted", before.get()));
         has(wallet.read(in(2), "/balance", "value_date", ahead), "'posted':'4.00'");
         List<String> answers =
                 refunds.stream().map(refund -> wallet.call(REVERSE, refund)).toList();
@@ -167,7 +167,8 @@ class ClosedMonthTest {
         open(2);
         List.of("a", "b", "c").forEach(id -> wallet.transfer(id, "bank", in(4), "7", "value_date", OLD));
         String books = wallet.call(TRIAL, Map.of("value_date", OLD));
-        String time = values("time", wallet.read(in(4), "/balance")).get(0);
+        String time =
+                ValueDatesTest.values("time", wallet.read(in(4), "/balance")).get(0);
         Map<String, String> pages = new HashMap<>();
         List.of("bank", in(4))
                 .forEach(id -> pages.put(id, wallet.read(id, "/statement", "last_value_date", OLD, "limit", 1L)));
@@ -180,10 +181,14 @@ class ClosedMonthTest {
                 books,
                 wallet.call(
                         TRIAL,
-                        Map.of("value_date", OLD, "cut", values("cut", books).get(0))));
+                        Map.of(
+                                "value_date",
+                                OLD,
+                                "cut",
+                                ValueDatesTest.values("cut", books).get(0))));
         has(wallet.read(in(4), "/balance", "value_date", OLD, "at_time", time), "'posted':'21.00'");
         has(wallet.read(in(4), "/balance", "value_date", OLD), "'posted':'35.00'");
-        String cut = values("cut", books).get(0);
+        String cut = ValueDatesTest.values("cut", books).get(0);
         has(wallet.call(SUM, Map.of("prefix", "bank", "value_date", OLD, "cut", cut)), "'posted':'-21.00'");
         has(
                 wallet.call(
@@ -199,7 +204,8 @@ class ClosedMonthTest {
                 "'missing':['nobody']");
         pages.forEach((id, page) -> assertEquals(
                 List.of("a", "b", "c"),
-                values("transaction_id", rows(wallet, id, page, 1).toString())));
+                ValueDatesTest.values(
+                        "transaction_id", rows(wallet, id, page, 1).toString())));
     }
 
     private void finish(String endpoint, Map<String, Object> fields, Object... more) {

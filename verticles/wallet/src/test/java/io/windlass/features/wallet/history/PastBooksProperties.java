@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.history;
 
-import static io.windlass.features.wallet.history.ValueDatesTest.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,7 +54,7 @@ class PastBooksProperties {
                             one.endpoint,
                             one.fields,
                             "cut",
-                            values("cut", one.answer).get(0)));
+                            ValueDatesTest.values("cut", one.answer).get(0)));
         }
     }
 
@@ -78,7 +77,9 @@ class PastBooksProperties {
         open(1, 100);
         String cut = "";
         for (int round = 0; round < 40; round++) {
-            cut = round == 20 ? values("cut", wallet.call(TRIAL, Map.of())).get(0) : cut;
+            cut = round == 20
+                    ? ValueDatesTest.values("cut", wallet.call(TRIAL, Map.of())).get(0)
+                    : cut;
             for (int i = 0; i < accounts; i++) {
                 wallet.transfer(round + "-" + i, "bank", "u" + i, "1");
             }

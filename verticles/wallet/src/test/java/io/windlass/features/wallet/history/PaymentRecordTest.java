@@ -96,6 +96,7 @@ class PaymentRecordTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked")
     void theIndexFindsWhatAScanFinds() {
         beginIndex();
         aReferenceAndAnIdFindEveryKindOfPaymentOnPagesOfAnySize();
