@@ -3,8 +3,6 @@ package io.windlass.edge.node.hosting;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Loop;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /**
@@ -14,13 +12,8 @@ import java.util.function.Consumer;
 final class ReadGate {
     private final Staleness staleness;
     private final KnownLeader leadership;
-    private final Loop loop;
-    private final int waitingMax;
-    private final long waitNanos;
-    private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(Comparator.comparingLong(Waiting::sequence));
+    private final SessionReads session;
     private final StrongReads strong;
-
-    private record Waiting(long sequence, Consumer<Boolean> then) {}
 
     /**
      * A gate to one partition's rows.
@@ -38,9 +31,7 @@ final class ReadGate {
             long waitNanos) {
         this.staleness = staleness;
         this.leadership = leadership;
-        this.loop = loop;
-        this.waitingMax = waitingMax;
-        this.waitNanos = waitNanos;
+        this.session = new SessionReads(loop, waitingMax, waitNanos);
         this.strong = new StrongReads(confirm, loop, waitingMax, waitNanos);
     }
 
@@ -61,28 +52,13 @@ final class ReadGate {
         long wanted = freshness.sequence(partition.committed().partition());
         if (wanted <= partition.committed().sequence()) {
             then.accept(true);
-        } else if (waiting.size() >= waitingMax) {
-            then.accept(false);
         } else {
-            await(new Waiting(wanted, then));
+            session.add(wanted, then);
         }
     }
 
     /** Releases the reads that wait for commits up to {@code sequence}. */
     void committed(long sequence) {
-        while (!waiting.isEmpty() && waiting.element().sequence <= sequence) {
-            waiting.remove().then.accept(true);
-        }
-    }
-
-    private void await(Waiting read) {
-        waiting.add(read);
-        loop.schedule(
-                () -> {
-                    if (waiting.remove(read)) {
-                        read.then.accept(false);
-                    }
-                },
-                waitNanos);
+        session.committed(sequence);
     }
 }

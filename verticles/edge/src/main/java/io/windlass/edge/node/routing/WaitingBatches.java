@@ -21,6 +21,9 @@ final class WaitingBatches {
     private volatile boolean isEmpty = true;
     private long bytes;
 
+    /** The batches that have left the queue. Each waits equally long, so they leave in order. */
+    private long removed;
+
     /**
      * A batch of commands; exactly one of its actions runs, on the loop of {@code home}.
      *
@@ -44,7 +47,6 @@ final class WaitingBatches {
         if (isEmpty && admission.enterBatch(batch.commands)) {
             batch.start.run();
         } else if (enqueue(batch)) {
-            batch.home.later(() -> expire(batch), WAIT_NANOS);
             // Capacity may have been released before the batch was queued.
             admit();
         } else {
@@ -65,7 +67,11 @@ final class WaitingBatches {
         }
         bytes += batch.bytes;
         isEmpty = false;
-        return queue.add(batch);
+        queue.add(batch);
+        // The timer cannot be cancelled, so it must not keep the batch in memory.
+        long number = removed + queue.size();
+        batch.home.later(() -> expireUpTo(number), WAIT_NANOS);
+        return true;
     }
 
     private void admit() {
@@ -79,23 +85,22 @@ final class WaitingBatches {
         if (next == null || !admission.enterBatch(next.commands)) {
             return false;
         }
-        remove(next);
-        next.home.put(next.start);
+        removeFirst().home.put(next.start);
         return true;
     }
 
-    private synchronized void expire(Batch batch) {
-        if (remove(batch)) {
-            batch.home.put(batch.refuse);
+    private synchronized void expireUpTo(long number) {
+        while (removed < number) {
+            Batch late = removeFirst();
+            late.home.put(late.refuse);
         }
     }
 
-    private synchronized boolean remove(Batch batch) {
-        boolean wasThere = queue.remove(batch);
-        if (wasThere) {
-            bytes -= batch.bytes;
-            isEmpty = queue.isEmpty();
-        }
-        return wasThere;
+    private synchronized Batch removeFirst() {
+        Batch first = queue.remove();
+        removed++;
+        bytes -= first.bytes;
+        isEmpty = queue.isEmpty();
+        return first;
     }
 }

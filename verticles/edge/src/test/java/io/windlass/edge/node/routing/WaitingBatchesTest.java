@@ -1,19 +1,20 @@
 package io.windlass.edge.node.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.windlass.edge.node.hosting.Mailbox;
-import io.windlass.kernel.ports.Loop;
+import io.windlass.edge.node.hosting.ManualLoop;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** With 16 places, of which 2 are kept for single commands. */
 class WaitingBatchesTest {
-    private final List<Runnable> timers = new ArrayList<>();
+    private final ManualLoop loop = new ManualLoop();
     private final List<String> events = new ArrayList<>();
-    private final Mailbox<Runnable> home =
-            new Mailbox<>(new ThisLoop(), Long.MAX_VALUE, one -> 0, Runnable::run, () -> {});
+    private final Mailbox<Runnable> home = new Mailbox<>(loop, Long.MAX_VALUE, one -> 0, Runnable::run, () -> {});
     private final Admission admission = new Admission(16);
     private final WaitingBatches batches = new WaitingBatches(admission, 100);
 
@@ -53,9 +54,30 @@ class WaitingBatchesTest {
     void aBatchIsRefusedOnceWhenItsTimeIsUp() {
         add("first", 14, 50);
         add("second", 14, 50);
-        timers.forEach(Runnable::run);
+        loop.fire();
         admission.leave(14);
         assertEquals(List.of("start first", "refuse second"), events);
+    }
+
+    @Test
+    void theTimeoutOfABatchThatHasStartedRefusesNoOther() {
+        add("first", 14, 50);
+        add("second", 14, 50);
+        add("third", 14, 50);
+        admission.leave(14);
+        loop.fire();
+        assertEquals(List.of("start first", "start second"), events);
+        loop.fire();
+        assertEquals(List.of("start first", "start second", "refuse third"), events);
+    }
+
+    @Test
+    void aBatchThatHasStartedLeavesMemoryBeforeItsTimeout() {
+        add("first", 14, 50);
+        WeakReference<?> second = add("second", 14, 50);
+        admission.leave(14);
+        System.gc();
+        assertNull(second.get());
     }
 
     @Test
@@ -80,25 +102,14 @@ class WaitingBatchesTest {
         assertEquals(List.of("start own"), events);
     }
 
-    private void add(String name, int commands, int bytes) {
-        batches.add(batch(name, commands, bytes));
+    private WeakReference<?> add(String name, int commands, int bytes) {
+        WaitingBatches.Batch batch = batch(name, commands, bytes);
+        batches.add(batch);
+        return new WeakReference<>(batch.start());
     }
 
     private WaitingBatches.Batch batch(String name, int commands, int bytes) {
         return new WaitingBatches.Batch(
                 commands, bytes, home, () -> events.add("start " + name), () -> events.add("refuse " + name));
-    }
-
-    /** Runs tasks at once, and timers when the test says so. */
-    private final class ThisLoop implements Loop {
-        @Override
-        public void execute(Runnable task) {
-            task.run();
-        }
-
-        @Override
-        public void schedule(Runnable task, long delayNanos) {
-            timers.add(task);
-        }
     }
 }
