@@ -79,9 +79,7 @@
 
     <!-- What only the default build checks; the profiles below replace these values. -->
     <javac.werror>-Werror</javac.werror>
-    <!-- A pattern of paths; scripts/test names the files that the last release has unchanged. -->
-    <errorprone.excluded>none</errorprone.excluded>
-    <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*|${errorprone.excluded} -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
+    <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
     <conf>${maven.multiModuleProjectDirectory}/conf</conf>
 
     <aircompressor.version>2.0.3</aircompressor.version>
