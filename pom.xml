@@ -121,7 +121,8 @@
     <protobuf.version>4.37.1</protobuf.version>
     <prowide.version>SRU2025-10.3.21</prowide.version>
     <re2j.version>1.9</re2j.version>
-    <s3proxy.version>4.4.0</s3proxy.version>
+    <!-- The newest release that comes as one jar. -->
+    <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
     <typescript.version>6.0.3</typescript.version>

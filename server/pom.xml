@@ -180,7 +180,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <silent>true</silent>
             </configuration>
           </execution>
           <!-- A test compares our requests to Stripe with those of its official library. -->

@@ -336,17 +336,15 @@ public final class StayRun {
         String card = (String) members(request.apply(payer)).get("payment_id");
         cardFees.put(card, feePercent);
         maySplit();
-        switch (way) {
-            case 1 -> {
-                inn.charge(card);
-                cards.add(card);
-            }
-            case 2 -> {
-                inn.simulate(card, "debit_starts");
-                debits.put(card, amount);
-            }
-            case 3 -> inn.ok("POST /v1/payments/{payment_id}/cancel", card);
-            default -> {}
+        if (way == 1) {
+            inn.charge(card);
+            cards.add(card);
+        } else if (way == 2) {
+            inn.simulate(card, "debit_starts");
+            debits.put(card, amount);
+        }
+        if (way == 3) {
+            inn.ok("POST /v1/payments/{payment_id}/cancel", card);
         }
         model.received += way < 2 ? amount : 0;
         assertTrue(way != 3 || !(request.apply(payer) instanceof Answer.Accepted), "an unpaid change is made");
