@@ -109,7 +109,8 @@
     <micrometer.version>1.18.1</micrometer.version>
     <microraft.version>0.9</microraft.version>
     <netty.version>4.2.22.Final</netty.version>
-    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <!-- The newest release whose parent POM resolves. -->
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <stripe.version>34.1.0</stripe.version>
