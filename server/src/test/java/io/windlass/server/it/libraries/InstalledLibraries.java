@@ -32,7 +32,7 @@ record InstalledLibraries(Path folder) {
         }
         installed.run("bash", "-ec", """
                 npm install --prefix . --no-audit --no-fund ./packages/*.tgz typescript@7.1.2 @types/node@26.6.13
-                npx tsc --strict --module nodenext --target es2022 *.mts
+                npx tsc --strict --module nodenext --target es2022 --types node *.mts
                 /usr/bin/python3 -m pip install --no-index --no-deps --target site ./packages/*.whl
                 PYTHONPATH=site mypy --strict --python-executable /usr/bin/python3 page_*.py
                 """);
