@@ -297,6 +297,13 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
+        <exclusions>
+          <!-- Vert.x uses Jackson 3 only where Jackson 2 is missing. -->
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
