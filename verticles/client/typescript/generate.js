@@ -4,7 +4,6 @@ import process from 'node:process';
 import openapiTS, { astToString } from 'openapi-typescript';
 import ts from 'typescript';
 
-const SCORES = ['score', 'delta', 'lost_score'];
 const NUMBERS = ['offset', 'seconds', 'limit', 'start', 'end', 'step'];
 const document = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 const resolve = (schema) => (schema?.$ref ? document.components.schemas[schema.$ref.split('/').pop()] : schema);
@@ -42,7 +41,7 @@ function idOf(method, path, parameters) {
 const routes = {};
 for (const [path, operations] of Object.entries(document.paths)) {
   for (const [method, operation] of Object.entries(operations)) {
-    const all = [...operation.parameters ?? [], ...operation['x-windlass-parameters'] ?? []];
+    const all = operation.parameters ?? [];
     const [body, content] = Object.entries(operation.requestBody?.content ?? {})[0] ?? [];
     const query = all.filter((parameter) => parameter.in === 'query');
     const route = { method: method.toUpperCase(), path, query: query.map(({ name }) => name), body };
@@ -71,7 +70,7 @@ document.components.schemas.Message = messages.items;
 messages.items = { $ref: '#/components/schemas/Message' };
 for (const schema of Object.values(document.components.schemas)) {
   for (const [name, member] of Object.entries(schema.properties ?? {})) {
-    if (member.format === 'int64' && (SCORES.includes(name) || name === 'subscore')) {
+    if (member['x-windlass-decimal'] || (member.format === 'int64' && name === 'subscore')) {
       Object.assign(member, { format: 'score', type: Array.isArray(member.type) ? ['number', 'null'] : 'number' });
     }
   }

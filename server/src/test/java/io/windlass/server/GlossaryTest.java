@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.windlass.edge.http.openapi.Edition;
 import io.windlass.edge.http.openapi.OpenApi;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
@@ -19,7 +20,7 @@ class GlossaryTest {
 
     @Test
     void theDescriptionSaysWhatEachMemberMeans() throws IOException {
-        byte[] document = OpenApi.of("1", Features.all(), feature -> List.of(), List.of());
+        byte[] document = OpenApi.of(Edition.STABLE, "1", Features.all(), feature -> List.of(), List.of());
 
         look("", new ObjectMapper().readTree(document));
 

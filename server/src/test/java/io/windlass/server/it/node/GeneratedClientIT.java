@@ -80,6 +80,19 @@ class GeneratedClientIT {
         }
     }
 
+    @Test
+    void aClientOfTheCompleteEditionSearchesAndReportsDecimals() throws Exception {
+        try (RunningServer node = Launch.on(directory.resolve("data")).startReady()) {
+            generateFrom(node.client().get("/openapi-complete.json").body(), "python");
+
+            ProcessBuilder laps = new ProcessBuilder(
+                    PYTHON, program("laps.py").toString(), node.client().base().toString());
+            laps.environment().put("PYTHONPATH", directory.resolve("client").toString());
+
+            assertEquals("0.3\nmonza", Packaged.run(laps));
+        }
+    }
+
     private RunningServer partitioned() throws IOException {
         return Launch.on(directory.resolve("data"))
                 .with("groups.money.partitions=4")
@@ -126,8 +139,11 @@ class GeneratedClientIT {
 
     /** Makes a client of the node's own description, into the directory of its program. */
     private Path generate(RunningServer node, String generator, String... options) throws Exception {
-        Path description = directory.resolve("openapi.json");
-        Files.writeString(description, node.client().get("/openapi.json").body());
+        return generateFrom(node.client().get("/openapi.json").body(), generator, options);
+    }
+
+    private Path generateFrom(String document, String generator, String... options) throws Exception {
+        Path description = Files.writeString(directory.resolve("openapi.json"), document);
         Path client = directory.resolve("client");
         List<String> all = new ArrayList<>(List.of("-jar"));
         all.add(SERVER.resolve("openapi-generator-cli.jar").toString());

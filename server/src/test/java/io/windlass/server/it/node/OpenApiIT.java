@@ -134,6 +134,21 @@ class OpenApiIT {
     }
 
     @Test
+    void onlyTheCompleteEditionDeclaresSearchesAndDecimalScores() {
+        JsonNode complete = http.get("/openapi-complete.json").expect(200).json();
+        String parameters = "/paths/~1v1~1accounts/get/parameters";
+        String delta = "/components/schemas/PostLeaderboardScoresRequest/properties/delta/type";
+
+        assertTrue(complete.at(parameters).findValuesAsText("name").contains("search"));
+        assertFalse(document.at(parameters).findValuesAsText("name").contains("search"));
+        assertEquals("number", complete.at(delta).asText());
+        assertEquals("integer", document.at(delta).asText());
+        for (String name : List.of("score", "delta", "lost_score")) {
+            assertFalse(complete.findValues(name).toString().contains("integer"), name);
+        }
+    }
+
+    @Test
     void pathsBesideTheEndpointsAreDescribed() {
         JsonNode paths = document.at("/paths");
         for (String path : List.of("/api/v1/query", "/api/v1/write", "/api/v2/silences", "/sandbox/checkout/{token}")) {

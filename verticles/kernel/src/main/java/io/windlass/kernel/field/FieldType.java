@@ -22,6 +22,9 @@ public interface FieldType<T> {
     /** The error code of a member or parameter that its object or endpoint does not have. */
     String UNKNOWN_FIELD = "unknown-field";
 
+    /** The flag in the schema of an integer which says that the value may also have a fraction. */
+    String DECIMAL_EXTENSION = "x-windlass-decimal";
+
     /** Reads a raw value of the field {@code name}. */
     Read<T> read(String name, Object raw);
 

@@ -79,6 +79,7 @@ public final class OpenApi {
      * @param more additional paths that belong neither to a feature nor to {@link NodePaths}
      */
     public static byte[] of(
+            Edition edition,
             String version,
             List<Feature<?>> features,
             Function<Feature<?>, List<ProblemKind>> troubles,
@@ -88,6 +89,7 @@ public final class OpenApi {
         NodePaths.ALL.forEach(document::add);
         more.forEach(document::add);
         document.tags.forEach(tag -> document.root.withArray("tags").addObject().put("name", tag));
+        edition.apply(document.root);
         document.sentences.complete(document.root);
         try {
             return new ObjectMapper().writeValueAsBytes(document.root);

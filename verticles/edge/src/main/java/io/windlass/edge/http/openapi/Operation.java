@@ -98,7 +98,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         endpoint.fields().stream()
                 .filter(LIST_NOTES::containsKey)
                 .forEach(field -> operation
-                        .withArrayProperty("x-windlass-parameters")
+                        .withArrayProperty(Edition.ADDED_PARAMETERS)
                         .addObject()
                         .put("name", field.name())
                         .put("in", "query")

@@ -6,6 +6,7 @@ import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.openapi.DescribedPath;
+import io.windlass.edge.http.openapi.Edition;
 import io.windlass.edge.http.openapi.OpenApi;
 import io.windlass.kernel.feature.Feature;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * block an event loop and many nodes never need it. Used on one event loop.
  */
 final class DescriptionPage implements HttpHandler {
+    private final Edition edition;
     private final String version;
     private final List<Feature<?>> features;
     private final List<DescribedHandler> more;
@@ -27,7 +29,8 @@ final class DescriptionPage implements HttpHandler {
      * @param version the software version
      * @param more handlers in addition to the feature and built-in ones
      */
-    DescriptionPage(String version, List<Feature<?>> features, List<DescribedHandler> more) {
+    DescriptionPage(Edition edition, String version, List<Feature<?>> features, List<DescribedHandler> more) {
+        this.edition = edition;
         this.version = version;
         this.features = features;
         this.more = more;
@@ -47,7 +50,7 @@ final class DescriptionPage implements HttpHandler {
 
     private Asset make() {
         List<DescribedPath> paths = more.stream().map(DescribedHandler::path).toList();
-        Buffer text = Buffer.buffer(OpenApi.of(version, features, ProblemPages::troubles, paths));
+        Buffer text = Buffer.buffer(OpenApi.of(edition, version, features, ProblemPages::troubles, paths));
         return new Asset(MediaTypes.JSON.toString(), text);
     }
 }

@@ -8,9 +8,11 @@ import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.RequestRouter;
 import io.windlass.edge.http.handler.Responder;
+import io.windlass.edge.http.openapi.Edition;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.feature.Feature;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,7 +50,7 @@ public final class DocsPages {
     private static final Problem NO_PAGE = Problem.of(ProblemKind.NOT_FOUND, "the manual has no such page: see /docs/");
 
     private final NodeStatus status;
-    private final HttpHandler description;
+    private final Map<Edition, HttpHandler> descriptions = new EnumMap<>(Edition.class);
     private final String version = Resources.version("org.webjars", "swagger-ui");
     private final Map<String, Buffer> files = new ConcurrentHashMap<>();
 
@@ -59,11 +61,13 @@ public final class DocsPages {
      */
     public DocsPages(NodeStatus status, List<Feature<?>> features, List<DescribedHandler> more) {
         this.status = status;
-        this.description = new DescriptionPage(status.version(), features, more);
+        for (Edition edition : Edition.values()) {
+            descriptions.put(edition, new DescriptionPage(edition, status.version(), features, more));
+        }
     }
 
     public void addTo(RequestRouter router) {
-        router.add("GET", "/openapi.json", description);
+        descriptions.forEach((edition, page) -> router.add("GET", edition.path(), page));
         // Kept for compatibility with the first release.
         router.add("GET", "/docs", (request, path, startNanos) -> manual(request, API));
         router.add("GET", "/docs/", (request, path, startNanos) -> manual(request, "index"));

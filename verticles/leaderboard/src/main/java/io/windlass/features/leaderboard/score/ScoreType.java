@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 
 /**
  * A score in a request or an answer: a {@code Long}, or a {@code BigDecimal} if it has a fraction. Its schema is that
- * of an integer, because generated clients would otherwise change their types.
+ * of an integer with {@link #DECIMAL_EXTENSION}, because generated clients would otherwise change their types.
  */
 public final class ScoreType implements FieldType<Number> {
     private final FieldType<Long> whole;
@@ -34,6 +34,9 @@ public final class ScoreType implements FieldType<Number> {
 
     @Override
     public Document schema() {
-        return whole.schema();
+        return out -> {
+            whole.schema().write(out);
+            out.flag(DECIMAL_EXTENSION, true);
+        };
     }
 }
