@@ -23,6 +23,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +37,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Both languages run the same stories, which lie beside their sources. */
 @Tag("full")
 class LibrariesIT {
+    private static final int RATE = 25;
+    private static final String UNKNOWN_ACCOUNTS = """
+            {"transaction_id":"spend-%d","from_account":"a","to_account":"b","amount":"1.00","currency":"USD"}""";
     private static final String LOCATION = "{\"locations\":[{\"user\":\"ben\",\"latitude\":%s,\"longitude\":127}]}";
 
     private static InstalledLibraries libraries;
@@ -52,7 +59,7 @@ class LibrariesIT {
             for (String story : List.of("merging", "keys", "bodies", "numbers", "working", "webhooks")) {
                 tell(language, story, node.client().base().getAuthority());
             }
-            double batches = requests(node.client(), "/v1/transfers/batch");
+            double batches = requests(node.client(), line -> line.contains("/v1/transfers/batch"));
             assertTrue(batches > 0 && batches < 25, "2,500 transfers took requests: " + batches);
         }
     }
@@ -105,7 +112,7 @@ class LibrariesIT {
         Map<Language, Process> programs = new TreeMap<>();
         try (ProductionCluster cluster = new ProductionCluster(place);
                 LossyRelay relay = new LossyRelay()) {
-            cluster.start(launch -> launch.with("http.rate=25"));
+            cluster.start(launch -> launch.with("http.rate=" + RATE));
             List<String> urls = ProductionCluster.NODES.stream()
                     .map(node -> relay.to(cluster.address(node)))
                     .toList();
@@ -129,6 +136,7 @@ class LibrariesIT {
                     .asInt();
             cluster.kill(leader);
             int other = leader % 3 + 1;
+            overload(cluster, List.of(other, 6 - other - leader));
             awaitRounds(cluster, other, 3, programs);
             Files.createFile(place.resolve("stop"));
 
@@ -146,12 +154,32 @@ class LibrariesIT {
                                 .sum());
             }
             assertTrue(relay.losses() > 0);
-            assertTrue(requests(cluster.client(other, ProductionCluster.OPERATOR), "status=\"429\"")
-                            + requests(cluster.client(6 - other - leader, ProductionCluster.OPERATOR), "status=\"429\"")
-                    > 0);
         } finally {
             programs.values().forEach(Process::destroy);
         }
+    }
+
+    /** Spends the rate of the programs' keys with batches that move nothing, until a node refuses a program. */
+    private static void overload(ProductionCluster cluster, List<Integer> nodes) {
+        String batch = IntStream.range(0, 2 * RATE)
+                .mapToObj(UNKNOWN_ACCOUNTS::formatted)
+                .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
+        AtomicInteger ownRefusals = new AtomicInteger();
+        Await.until(() -> {
+            double refusals = 0;
+            for (int node : nodes) {
+                for (Language language : Language.values()) {
+                    Client http = cluster.client(node, tenant(language)).plain();
+                    if (http.post("/v1/transfers/batch", batch).status() == 429) {
+                        ownRefusals.incrementAndGet();
+                    }
+                }
+                refusals += requests(
+                        cluster.client(node, ProductionCluster.OPERATOR),
+                        line -> line.contains("POST") && line.contains("status=\"429\""));
+            }
+            return refusals > ownRefusals.get();
+        });
     }
 
     private static int tenant(Language language) {
@@ -244,11 +272,11 @@ class LibrariesIT {
         return site;
     }
 
-    private static double requests(Client http, String label) {
+    private static double requests(Client http, Predicate<String> isCounted) {
         return http.get("/metrics")
                 .body()
                 .lines()
-                .filter(line -> line.startsWith("windlass_http_requests_total") && line.contains(label))
+                .filter(line -> line.startsWith("windlass_http_requests_total") && isCounted.test(line))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
     }
