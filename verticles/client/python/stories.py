@@ -111,6 +111,10 @@ async def merging() -> None:
     await asyncio.gather(*(windlass.transfer(money("bank", "ann", "0.01")) for _ in range(2499)))
     same(len([row async for row in windlass.list(windlass.get_account_statement, "rows", "ann")]), 2503)
 
+    await windlass.put_seller("new", {"name": "New", "currency": "USD"})
+    payout = windlass.post_payouts({"payout_id": "own", "seller_id": "new", "amount": "5.00"})
+    same(await outcomes([payout]), ["insufficient-balance"])
+
     await windlass.put_topic("t", {})
     messages: list[Any] = [{"value": "a"}, {"partition": 9}, {"value": "x" * 9_000_000}, {"value": "b"}]
     same(await outcomes(windlass.send("t", message) for message in messages),

@@ -90,6 +90,10 @@ async function merging(): Promise<void> {
   for await (const row of windlass.list('getAccountStatement', 'rows', { account_id: 'ann' })) rows += row.leg + 1;
   assert.equal(rows, 2503);
 
+  await windlass.putSeller({ seller_id: 'new', name: 'New', currency: 'USD' });
+  const payout = { payout_id: 'own', seller_id: 'new', amount: '5.00' };
+  assert.deepEqual(await outcomes([windlass.postPayouts(payout)]), ['insufficient-balance']);
+
   await windlass.putTopic({ topic: 't' });
   const messages = [{ value: 'a' }, { partition: 9 }, { value: 'x'.repeat(9_000_000) }, { value: 'b' }];
   assert.deepEqual(await outcomes(messages.map((message) => windlass.send('t', message))),

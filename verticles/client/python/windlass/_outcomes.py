@@ -86,7 +86,9 @@ class Attempts:
         may_repeat = problem.retry == "same-id" and not (self._is_in_doubt and self.safety == "once")
         if may_repeat and pause < self.remaining:
             return pause
-        is_passing = problem.outcome != "rejected" and problem.retry in ("same-id", "later")
+        # A rule such as `sold-out` refuses only a new id. A full or busy node has not looked at the id.
+        is_by_rule = problem.retry == "later" and 400 <= problem.status < 500
+        is_passing = problem.outcome != "rejected" and problem.retry in ("same-id", "later") and not is_by_rule
         if not self._is_in_doubt and not (self._is_own and is_passing):
             raise Refused(problem, self.id)
         if self.id is not None:

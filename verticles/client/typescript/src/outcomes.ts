@@ -76,7 +76,9 @@ export class Attempts {
     const pause = backOff(this.failures++, jitter, problem);
     const mayRepeat = problem.retry === 'same-id' && !(this.isInDoubt && this.safety === 'once');
     if (mayRepeat && pause < this.remainingMs) return pause;
-    const isPassing = problem.outcome !== 'rejected' && ['same-id', 'later'].includes(problem.retry);
+    // A rule such as `sold-out` refuses only a new id. A full or busy node has not looked at the id.
+    const isByRule = problem.retry === 'later' && problem.status >= 400 && problem.status < 500;
+    const isPassing = problem.outcome !== 'rejected' && ['same-id', 'later'].includes(problem.retry) && !isByRule;
     if (!this.isInDoubt && !(this.isOwn && isPassing)) return new Refused(problem, this.id);
     if (this.id !== undefined) doubted.add(this.id);
     if (doubted.size > DOUBTED_MAX) doubted.delete(doubted.values().next().value ?? '');
