@@ -113,8 +113,8 @@ record Checklist(List<NodeFacts> nodes, long nowSeconds) {
                         "the backup lacks recent writes: set backup.log.seconds, or see the nodes' logs"),
                 each(
                         "site",
-                        node -> node.max("windlass_backup_local") == 0,
-                        "the backup would be lost with this host: set backup.to to a bucket or a network mount"));
+                        node -> scheduled > 0 && node.max("windlass_backup_local") == 0,
+                        "no scheduled backup would outlast this host: set backup.to to a bucket or a network mount"));
     }
 
     private List<CheckLine> hosts() {

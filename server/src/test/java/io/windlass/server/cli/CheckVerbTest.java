@@ -24,7 +24,7 @@ class CheckVerbTest {
                     VerbRun.of("check", "--json", "--target=" + node.client().base());
 
             assertEquals(
-                    List.of("keys", "tls", "sandbox", "replicas", "backup", "shipping"),
+                    List.of("keys", "tls", "sandbox", "replicas", "backup", "shipping", "site"),
                     failed(run.refused(3, "checks have failed")));
             assertTrue(run.output().contains("set backup.to"), run::toString);
         }
