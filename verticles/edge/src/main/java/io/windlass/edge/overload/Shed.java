@@ -23,7 +23,7 @@ public enum Shed {
     QUERIES("queries", "send fewer reports and queries at once, give clients a longer timeout, or add nodes"),
 
     /** A command or a batch for a group whose queue is full. */
-    COMMANDS("commands", "keep fewer commands in flight, obey Retry-After, or add partitions and nodes"),
+    COMMANDS("commands", "keep fewer commands in flight, obey Retry-After, or send batches"),
 
     /** A large answer, or the start of a download, while unread answers fill their memory. */
     REPLIES("large answers", "find the clients that do not read, or raise replies in memory.parts"),
