@@ -131,7 +131,7 @@ class GeneratedClientIT {
         Path compiler = Files.createDirectory(directory.resolve("compiler"));
         Packaged.run(new ProcessBuilder(ShortLived.jdk("jar", List.of("xf", SERVER + "/typescript.jar")))
                 .directory(compiler.toFile()));
-        List<String> options = new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
+        List<String> options = new ArrayList<>(List.of(find(compiler, "tsc.js").toString(), "--ignoreConfig"));
         options.addAll(List.of("--strict", "--target", "es2022", "--module", "commonjs", "--skipLibCheck"));
         options.addAll(List.of("--lib", "es2022,dom,dom.iterable", source.toString()));
         assertEquals("", run("node", options));
