@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dwindlass.first=N} begins with seed N.
  */
 @Tag("release")
+@Tag("neighbour")
 class PagingOracleIT {
     private static final int SEEDS = 20;
     private static final int CHAPTERS = 10;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * hosts.
  */
 @Tag("release")
+@Tag("neighbour")
 class PagingStoriesIT {
     private static final String RULES =
             "groups: [{name: hosts, interval: 1s, rules: [%s{alert: Down, expr: down == 1}]}]";
