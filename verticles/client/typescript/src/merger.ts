@@ -78,7 +78,7 @@ export class Merger {
     for (const item of this.waiting) {
       const { remainingMs } = item.attempts;
       if (remainingMs > 0) {
-        this.deadline = setTimeout(() => this.expire(), Math.min(remainingMs, TIMER_MS_MAX));
+        this.deadline = setTimeout(() => this.expire(), Math.max(0, Math.min(remainingMs, TIMER_MS_MAX)));
         return;
       }
       this.settle(item, { problem: item.isUnderWay ? UNANSWERED : TOO_LATE }, 0);
@@ -97,7 +97,7 @@ export class Merger {
       }
       this.isRunning = false;
       if (this.waiting.size > 0) {
-        this.timer = setTimeout(() => void this.run(), wakeAt - performance.now());
+        this.timer = setTimeout(() => void this.run(), Math.max(0, wakeAt - performance.now()));
       } else {
         clearTimeout(this.deadline);
         this.onIdle();

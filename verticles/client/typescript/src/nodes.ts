@@ -67,7 +67,7 @@ export class Nodes {
     const node = this.current;
     const ending = new AbortController();
     const end = () => ending.abort();
-    const timer = setTimeout(end, Math.min(ANSWER_MS + (request.waitMs ?? 0), remainingMs));
+    const timer = setTimeout(end, Math.max(0, Math.min(ANSWER_MS + (request.waitMs ?? 0), remainingMs)));
     request.signal?.addEventListener('abort', end);
     try {
       request.signal?.throwIfAborted();
