@@ -78,7 +78,7 @@ export class Merger {
     for (const item of this.waiting) {
       const { remainingMs } = item.attempts;
       if (remainingMs > 0) {
-        this.deadline = setTimeout(() => this.expire(), Math.max(0, Math.min(remainingMs, TIMER_MS_MAX)));
+        this.deadline = setTimeout(() => this.expire(), Math.min(remainingMs, TIMER_MS_MAX));
         return;
       }
       this.settle(item, { problem: item.isUnderWay ? UNANSWERED : TOO_LATE }, 0);
