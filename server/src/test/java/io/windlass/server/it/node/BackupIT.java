@@ -28,6 +28,12 @@ public class BackupIT {
     private static final int CLIENTS = 3;
     private static final int ANSWERS_LATER = 300;
 
+    /**
+     * The first booking beyond the gap makes these due, one after another: two begin the checkpoints and the index of
+     * value dates, and two index the events before and after the gap.
+     */
+    private static final int ARCHIVAL_EVENTS_MAX = 4;
+
     @TempDir
     private Path place;
 
@@ -103,8 +109,9 @@ public class BackupIT {
             loads.forEach((partition, load) -> {
                 String position = load.payOnce(again.client(), "second");
                 long further = Long.parseLong(position.split(":", 2)[1]) - gapEnds.get(partition);
-                // The first booking beyond the gap may have begun the checkpoints.
-                assertTrue(further == 2 || further == 3, position);
+                assertTrue(
+                        further >= 2 && further <= 2 + ARCHIVAL_EVENTS_MAX,
+                        position + " is " + further + " beyond the gap");
             });
         }
     }
