@@ -1,6 +1,5 @@
 package io.windlass.server.it.metrics;
 
-import static io.windlass.server.it.metrics.WatchedService.HOSTS;
 import static io.windlass.server.it.metrics.WatchedService.INTERVAL_SECONDS;
 import static io.windlass.server.it.metrics.WatchedService.RANGE_SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -162,9 +161,6 @@ class PagingOracleIT {
 
     /** Kills the pair, the node and the leader of the three. Outages begin while they are away. */
     private void restart() throws IOException {
-        // Prometheus never ends the series of a changed target if it stops before their stale markers are due.
-        String hosts = "/api/v1/query?query=count(up%7Bhost!%3D%22%22%7D)";
-        Await.untilAsserted(() -> pair.prometheus.get(hosts).has("/data/result/0/value/1", "" + SEEDS * HOSTS));
         int leader = cluster.leader(1, METRICS_PARTITION);
 
         pair.kill();
@@ -205,7 +201,7 @@ class PagingOracleIT {
                 + services.get(0).tickerConfig(log.address(), monitor)
                 + all(
                         service -> "- {job_name: %s, static_configs: %s}\n"
-                                .formatted(service.job, service.targets(log.address(), monitor)),
+                                .formatted(service.job, service.targets(log.address(), monitor, !monitor.equals(PAIR))),
                         "");
     }
 

@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
  *   <li>They forget their alerts at a restart, so no alert ends while they are away.
  *   <li>A reload of Alertmanager revives ended alerts that a receiver has not heard of. So no alert ends under a
  *       silence, and no route returns to an earlier receiver.
- *
+ *   <li>Prometheus may lose a target's series for one evaluation when a reload changes its labels. So only Windlass
+ *       gets the new labels. No rule keeps them, and the pages must stay the same.
  * </ul>
  */
 final class WatchedService {
@@ -29,7 +30,7 @@ final class WatchedService {
     /** The alert whose rule has a range. It may end late after a restart, so it has a route that nothing edits. */
     static final String RANGE_ALERT = "Errors";
 
-    static final int HOSTS = 4;
+    private static final int HOSTS = 4;
     private static final int PATHS = 4;
     private static final String RULES = """
             - name: JOB
@@ -141,11 +142,11 @@ final class WatchedService {
         return page + "closed_total " + scrapes + "\n";
     }
 
-    /** The list of target groups. */
-    synchronized String targets(String address, String monitor) {
+    /** The list of target groups, with the edited labels or with the first ones. */
+    synchronized String targets(String address, String monitor, boolean isEdited) {
         String target = "{targets: ['%s'], labels: {host: h%d, rack: r%d, __metrics_path__: /metrics/%s/%s/%2$d}}";
         return IntStream.range(0, HOSTS)
-                .mapToObj(host -> target.formatted(address, host, rack, monitor, job))
+                .mapToObj(host -> target.formatted(address, host, isEdited ? rack : 0, monitor, job))
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
