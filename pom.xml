@@ -92,6 +92,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <errorprone.version>2.54.0</errorprone.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -600,7 +601,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>${dependency-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -682,6 +683,7 @@
             </properties>
             <systemPropertyVariables>
               <windlass.shortLived>${windlass.shortLived}</windlass.shortLived>
+              <dependency-plugin.version>${dependency-plugin.version}</dependency-plugin.version>
             </systemPropertyVariables>
           </configuration>
           <executions>

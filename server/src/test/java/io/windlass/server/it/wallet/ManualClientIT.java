@@ -27,7 +27,8 @@ class ManualClientIT {
     private static final Pattern PROGRAM = Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
     private static final Pattern DEPENDENCY = Pattern.compile("```xml\n(<dependency>.*?)```", Pattern.DOTALL);
     private static final String ADDRESS = "\"localhost\", 7070";
-    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:%s:copy-dependencies"
+            .formatted(System.getProperty("dependency-plugin.version"));
     private static final int LIBRARIES_MAX = 22;
 
     @TempDir
@@ -67,7 +68,7 @@ class ManualClientIT {
     private Path libraries(String dependency) throws Exception {
         String tar = Packaged.in(directory).node().toString();
         Packaged.run(new ProcessBuilder("tar", "xf", tar, "-C", directory.toString()));
-        Path repository = Path.of(tar.replaceFirst("[.]tar$", ""), "maven");
+        Path node = Path.of(tar.replaceFirst("[.]tar$", ""));
         Files.writeString(directory.resolve("pom.xml"), """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
                   <modelVersion>4.0.0</modelVersion>
@@ -79,7 +80,8 @@ class ManualClientIT {
                   </repositories>
                   <dependencies>%s</dependencies>
                 </project>
-                """.formatted(repository.toUri(), dependency));
+                """.formatted(
+                        node.resolve("maven").toUri(), dependency));
         Files.writeString(directory.resolve("settings.xml"), """
                 <settings><mirrors><mirror>
                   <id>libraries-of-this-build</id><mirrorOf>central</mirrorOf><url>%s</url>
@@ -92,8 +94,11 @@ class ManualClientIT {
         ShortLived.applyToScripts(maven.environment());
         Packaged.run(maven.directory(directory.toFile()));
         Path libraries = directory.resolve("lib");
-        int count = libraries.toFile().list().length;
-        assertTrue(count < LIBRARIES_MAX, () -> "the client brings " + count + " libraries");
+        String[] names = libraries.toFile().list();
+        assertTrue(names.length < LIBRARIES_MAX, () -> "the client brings " + names.length + " libraries");
+        for (String name : names) {
+            assertTrue(Files.exists(node.resolve("lib", name)), "the server has another version than " + name);
+        }
         return libraries;
     }
 }
