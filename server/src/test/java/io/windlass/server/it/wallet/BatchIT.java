@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.windlass.base.client.RawClient;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -250,6 +251,19 @@ class BatchIT {
         http.get("/v1/transfers/m-0?from_account=d:bank").expect(404);
         String large = "{\"transfers\":[" + " ".repeat(4 << 20) + "]}";
         http.post(PATH, large).problem(413, "body-too-large", "not-executed", "never");
+    }
+
+    /** Many clients read the answer only after they have sent the body, and lose it if the connection is reset. */
+    @Test
+    void aBodyJustOverTheLimitCanBeSentToItsEnd() throws IOException {
+        int bytes = (4 << 20) + 1;
+        try (RawClient client = new RawClient(http.base().getPort())) {
+            client.send("POST " + PATH + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n");
+            client.send("Content-Length: " + bytes + "\r\n\r\n");
+            assertEquals(413, client.read().status());
+            client.send(new byte[bytes]);
+            assertTrue(client.isEnded());
+        }
     }
 
     @Test

@@ -33,7 +33,7 @@ public final class BodyCollector implements Handler<Buffer> {
 
     /**
      * Closing a socket with unread input can lose the response, so input is drained up to this
-     * limit.
+     * limit. For a body that is too large, it counts from the largest size.
      */
     private static final int DRAIN_BYTES_MAX = 1024 * 1024;
 
@@ -48,7 +48,7 @@ public final class BodyCollector implements Handler<Buffer> {
     private boolean isComplete;
     private boolean isDraining;
     private boolean closesAtEnd;
-    private int drainedBytes;
+    private long drainBytesLeft = DRAIN_BYTES_MAX;
 
     /** Receives either the body or a problem, once; neither if a retry gets its first answer. */
     public interface Receiver {
@@ -110,8 +110,8 @@ public final class BodyCollector implements Handler<Buffer> {
     @Override
     public void handle(Buffer chunk) {
         if (isDraining) {
-            drainedBytes += chunk.length();
-            if (drainedBytes > DRAIN_BYTES_MAX) {
+            drainBytesLeft -= chunk.length();
+            if (drainBytesLeft < 0) {
                 request.connection().close();
             }
         } else if (length + chunk.length() > limit.bytesMax()) {
@@ -199,6 +199,7 @@ public final class BodyCollector implements Handler<Buffer> {
 
     private void refuseSize() {
         closesAtEnd = true;
+        drainBytesLeft += limit.bytesMax() - length;
         request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         refuse(Problem.ofLargeBody(limit.bytesMax()));
     }
