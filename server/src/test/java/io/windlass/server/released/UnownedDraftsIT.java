@@ -114,9 +114,8 @@ class UnownedDraftsIT {
     @Tag("upgrades")
     void itIsOffOnceTheFourthReleaseHasRun() throws Exception {
         Path data = unpack(3, "old");
-        assertEquals(
-                0,
-                Launch.on(data).from(Release.FORMAT_4.checkout()).startReady().terminate());
+        RunningServer fourth = Launch.on(data).from(Release.FORMAT_4.checkout()).startReady();
+        assertEquals(0, fourth.terminate(), fourth::stderr);
         Path backup = directory.resolve("backup");
         BackupProcess.copy(data, backup).done();
         assertFalse(isOnAfterAStart(data, "auto"));

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Upgrades a cluster of each released version as the manual says, under traffic of every system. */
 @Tag("release")
 @Tag("upgrades")
+@Tag("alone")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class UpgradeIT {
     private static final int TENANT = 1;
