@@ -183,6 +183,17 @@ async def working() -> None:
     group = await windlass.get_group("w")
     same([group["members"], [one["lag"] for one in group["partitions"]]], [[], [0]])
 
+    async def stop_own_worker(job: Job) -> None:
+        await worker.stop()
+        seen.append(f"{job['value']} after the stop")
+
+    await windlass.send("slow", {"value": "last"})
+    worker = windlass.work("w", ["slow"], stop_own_worker)
+    await until(lambda: "last after the stop" in seen)
+    await worker.stop()
+    group = await windlass.get_group("w")
+    same([group["members"], [one["lag"] for one in group["partitions"]]], [[], [0]])
+
 
 async def webhooks() -> None:
     requests: list[tuple[dict[str, str], bytes]] = []

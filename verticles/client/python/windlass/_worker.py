@@ -49,15 +49,17 @@ class Worker:
         self._target = f"/v1/groups/{segment(terms.group)}/"
         self._member = new_id()
         self._held: set[str] = set()
+        self._handling: set[asyncio.Task[Any] | None] = set()
         self._freed = asyncio.Event()
         self._stopping: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._task = asyncio.create_task(self._run())
 
     async def stop(self) -> None:
-        """Takes no further job, waits for those that run, and leaves the group."""
+        """Takes no further job, waits for those that run, and leaves the group. In a handler, it does not wait."""
         if not self._stopping.done():
             self._stopping.set_result(None)
-        await asyncio.shield(self._task)
+        if asyncio.current_task() not in self._handling:
+            await asyncio.shield(self._task)
 
     async def _run(self) -> None:
         async with asyncio.TaskGroup() as tasks:
@@ -107,6 +109,7 @@ class Worker:
             return []
 
     async def _work(self, job: Job) -> None:
+        self._handling.add(asyncio.current_task())
         try:
             try:
                 await self._handler(job)
@@ -123,6 +126,7 @@ class Worker:
         except Exception as error:
             _LOG.error("the job %s may come again: %s", job["receipt"], error)
         finally:
+            self._handling.discard(asyncio.current_task())
             self._held.discard(job["receipt"])
             self._freed.set()
 
