@@ -130,11 +130,10 @@ public final class NodeAlerts implements Samples {
             PartitionVerticle partition, AlertsFeature alerts, Verb.Inquiry<Alerts> inquiry, Consumer<Reply> onReply) {
         Runnable refuse =
                 () -> onReply.accept(Reply.of(new Unavailable(Unavailable.Reason.NO_LEADER, "the node is starting")));
-        if (!partition.read(
+        partition.read(
                 Freshness.ANY,
-                rows -> rows.ifPresentOrElse(here -> here.ask(alerts, inquiry.question(), onReply), refuse))) {
-            refuse.run();
-        }
+                rows -> rows.ifPresentOrElse(here -> here.ask(alerts, inquiry.question(), onReply), refuse),
+                refuse);
     }
 
     /** Registers the meters of alerting. */

@@ -2,17 +2,21 @@ package io.windlass.edge.node.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
+import io.windlass.edge.overload.Shed;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +90,31 @@ class FreshnessTest {
             Got late = cluster.node("b").client().get(ALICE + "?position=" + position);
             late.problem(503, "replica-behind", "not-executed", "same-id");
             assertEquals("1", late.header("Retry-After"));
+        }
+    }
+
+    @Test
+    void aStrongReadThatFindsNoRoomToWaitIsShedAndTheOthersAreAnswered() throws Exception {
+        try (JoinedCluster cluster = new JoinedCluster(directory, 1, JoinedNode.TIMELESS)) {
+            // given
+            Client late = cluster.node("b").client();
+            openAlice(cluster);
+            long shedBefore = Shed.COMMANDS.sum();
+            int places = JoinedNode.COMMANDS_MAX / 4;
+            // when
+            List<CompletableFuture<Got>> reads = Stream.generate(() -> startGet(late, ALICE + "?consistency=strong"))
+                    .limit(places + 1)
+                    .toList();
+            Await.until(() -> reads.stream().anyMatch(CompletableFuture::isDone));
+            cluster.group(1).catchUp("b");
+            // then
+            List<Got> refused = reads.stream()
+                    .map(CompletableFuture::join)
+                    .filter(got -> got.status() != 200)
+                    .toList();
+            assertEquals(1, refused.size());
+            refused.getFirst().problem(503, "overloaded", "not-executed", "same-id");
+            assertTrue(Shed.COMMANDS.sum() > shedBefore);
         }
     }
 

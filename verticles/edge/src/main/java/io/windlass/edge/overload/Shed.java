@@ -22,7 +22,7 @@ public enum Shed {
     /** A report, a read of history or a request to metrics that has not begun. */
     QUERIES("queries", "send fewer reports and queries at once, give clients a longer timeout, or add nodes"),
 
-    /** A command or a batch for a group whose queue is full. */
+    /** A command, a batch or a read for a group whose queue is full. */
     COMMANDS("commands", "keep fewer commands in flight, obey Retry-After, or send batches"),
 
     /** A large answer, or the start of a download, while unread answers fill their memory. */

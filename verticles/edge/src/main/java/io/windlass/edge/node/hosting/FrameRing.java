@@ -146,9 +146,7 @@ public final class FrameRing implements Service.Tail {
      */
     void visit(Consumer<Partition> visitor, Runnable otherwise) {
         Freshness seen = Freshness.ANY.after(List.of(new Position(partition(), newest)));
-        if (!verticle.read(seen, here -> here.ifPresentOrElse(visitor, otherwise))) {
-            otherwise.run();
-        }
+        verticle.read(seen, here -> here.ifPresentOrElse(visitor, otherwise), otherwise);
     }
 
     private synchronized Optional<Proposal> holding(long sequence) {

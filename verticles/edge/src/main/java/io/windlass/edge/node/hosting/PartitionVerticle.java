@@ -353,11 +353,13 @@ public final class PartitionVerticle extends VerticleBase {
 
     /**
      * Calls {@code reader} on the partition's loop once the committed rows satisfy {@code
-     * freshness}, or with empty on timeout. Returns false if the mailbox is full. Any thread.
+     * freshness}, or with empty on timeout. Runs {@code onFull} instead if a queue has no room. Any thread.
      */
-    public boolean read(Freshness freshness, Consumer<Optional<Partition>> reader) {
-        return send(
-                here -> gate.pass(here, freshness, isFresh -> reader.accept(isFresh ? readable() : Optional.empty())));
+    public void read(Freshness freshness, Consumer<Optional<Partition>> reader, Runnable onFull) {
+        Consumer<Boolean> then = isFresh -> reader.accept(isFresh ? readable() : Optional.empty());
+        if (!send(here -> gate.pass(here, freshness, then, onFull))) {
+            onFull.run();
+        }
     }
 
     /** The partition may have been started again while a read waited. */

@@ -36,17 +36,19 @@ final class ReadGate {
     }
 
     /**
-     * Calls {@code then} with true once the rows are fresh enough, or with false on timeout or
-     * overload. A stale replica needs its leader's confirmation for all but eventual reads.
+     * Calls {@code then} with true once the rows are fresh enough, or with false if the replica stays behind. A stale
+     * replica needs its leader's confirmation for all but eventual reads.
+     *
+     * @param onFull runs in place of {@code then} if the replica is sound, but too many reads wait for a confirmation
      */
-    void pass(Partition partition, Freshness freshness, Consumer<Boolean> then) {
+    void pass(Partition partition, Freshness freshness, Consumer<Boolean> then, Runnable onFull) {
         boolean isInDoubt = staleness.isStale() && freshness.consistency() == Freshness.Consistency.SESSION;
         if (isInDoubt && !leadership.leader().isKnown()) {
             then.accept(false);
             return;
         }
         if (isInDoubt || freshness.isStrong()) {
-            strong.add(then);
+            confirm(then, onFull);
             return;
         }
         long wanted = freshness.sequence(partition.committed().partition());
@@ -54,6 +56,17 @@ final class ReadGate {
             then.accept(true);
         } else {
             session.add(wanted, then);
+        }
+    }
+
+    private void confirm(Consumer<Boolean> then, Runnable onFull) {
+        if (strong.offer(then)) {
+            return;
+        }
+        if (staleness.isStale() || !leadership.leader().isKnown()) {
+            then.accept(false);
+        } else {
+            onFull.run();
         }
     }
 

@@ -38,13 +38,12 @@ final class StrongReads {
     }
 
     /**
-     * Calls {@code then} with true once the replica is up to date, or with false on timeout or
-     * overload.
+     * Calls {@code then} with true once the replica is up to date, or with false on timeout. Returns false, and never
+     * calls it, if too many reads wait.
      */
-    void add(Consumer<Boolean> then) {
+    boolean offer(Consumer<Boolean> then) {
         if (waiting.size() >= waitingMax) {
-            then.accept(false);
-            return;
+            return false;
         }
         waiting.add(new Waiting(System.nanoTime() + waitNanos, then));
         if (!isTimed) {
@@ -54,6 +53,7 @@ final class StrongReads {
         if (!isAsking) {
             ask();
         }
+        return true;
     }
 
     private void ask() {

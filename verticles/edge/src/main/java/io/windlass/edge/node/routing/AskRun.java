@@ -47,10 +47,10 @@ final class AskRun<S> {
 
     /** Any thread. */
     void start(Freshness freshness) {
-        if (!partition.read(
-                freshness, here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.unread(partition))))) {
-            refuse(NodeReplies.full());
-        }
+        partition.read(
+                freshness,
+                here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.unread(partition))),
+                () -> refuse(NodeReplies.full()));
     }
 
     private void refuse(Reply reply) {

@@ -112,9 +112,11 @@ final class RelayTasks {
         @Override
         public void run(Host host, ReplyWay<Boolean> onResult) {
             if (version == 0) {
-                if (!host.partition().read(Freshness.NEWEST, here -> onResult.accept(here.isPresent()))) {
-                    onResult.accept(false);
-                }
+                host.partition()
+                        .read(
+                                Freshness.NEWEST,
+                                here -> onResult.accept(here.isPresent()),
+                                () -> onResult.accept(false));
                 return;
             }
             Vertx vertx = host.questions().vertx();

@@ -92,11 +92,10 @@ final class ScanRun {
         BiConsumer<Cut, Moment> onCut =
                 (cut, moment) -> home.put(() -> read(questions.vertx(), survey, cut, moment, way));
         Consumer<Partition> freeze = rows -> way.attempt(() -> onCut.accept(rows.cut(), rows.committed()));
-        if (!partition.read(
+        partition.read(
                 freshness,
-                here -> here.ifPresentOrElse(freeze, () -> way.accept(failed(NodeReplies.unread(partition)))))) {
-            way.accept(failed(NodeReplies.full()));
-        }
+                here -> here.ifPresentOrElse(freeze, () -> way.accept(failed(NodeReplies.unread(partition)))),
+                () -> way.accept(failed(NodeReplies.full())));
     }
 
     private static void read(Vertx vertx, Survey<?> survey, Cut cut, Moment moment, ReplyWay<RelayTasks.Found> way) {
