@@ -134,6 +134,11 @@ public final class Scraper {
      */
     void stop(boolean isHandedOver, long successorMillis) {
         cancel();
+        // The event loop may begin one more scrape before it cancels, so the time of the stop is read there.
+        around.context().runOnContext(stopped -> endSeries(isHandedOver, successorMillis));
+    }
+
+    private void endSeries(boolean isHandedOver, long successorMillis) {
         long now = around.clock().getAsLong();
         long interval = Math.min(ENDING_INTERVAL_MILLIS_MAX, Math.max(successorMillis, target().intervalMillis()));
         Callable<Void> end = () -> {
@@ -146,10 +151,9 @@ public final class Scraper {
             return null;
         };
         // The scrape that is under way counts.
-        around.context()
-                .runOnContext(stop -> pause(isHandedOver ? 0 : 2 * interval + interval / 10)
-                        .transform(over -> running)
-                        .onComplete(done -> keep(end)));
+        pause(isHandedOver ? 0 : 2 * interval + interval / 10)
+                .transform(over -> running)
+                .onComplete(done -> keep(end));
     }
 
     private Future<?> pause(long millis) {

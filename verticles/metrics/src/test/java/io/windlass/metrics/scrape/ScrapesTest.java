@@ -348,6 +348,21 @@ class ScrapesTest {
         assertTrue(stored("a{team='platform'}").get(0).time(0) <= old.time(old.size() - 1) + 500);
     }
 
+    @Test
+    void aScrapeThatBeginsWhileItsTargetIsRemovedIsFollowedByAStaleMarker() throws IOException {
+        scrapes.skipWhile(() -> {
+            // The event loop is about to scrape, and learns of the removal only afterwards.
+            CompletableFuture.runAsync(() -> scrapes.follow(0, Map.of())).join();
+            aheadMillis = 100;
+            return false;
+        });
+
+        follow(0, "{targets: ['EXPORTER'], interval_seconds: 1}");
+
+        Await.until(() -> stored("up").size() == 1);
+        Await.until(() -> stored("up").getFirst(), ScrapesTest::hasEnded);
+    }
+
     private static boolean hasEnded(Series series) {
         return Series.isStale(series.value(series.size() - 1));
     }
