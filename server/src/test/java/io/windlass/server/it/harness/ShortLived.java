@@ -14,8 +14,10 @@ import java.util.Map;
  * {@code scripts/chaos} and {@code scripts/test --long} run with the defaults.
  */
 public final class ShortLived {
+    /** Turns the optimizing compiler off. */
+    public static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
     static final boolean IS_ON = Boolean.getBoolean("windlass.shortLived");
-    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
     /** Each TLS server encrypts its key for a store in memory, which takes that compiler a tenth of a second. */
     private static final String QUICK_KEY_STORE = "-Dkeystore.pkcs12.keyPbeIterationCount=1";

@@ -10,6 +10,7 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.ShortLived;
 import io.windlass.server.it.metrics.PagerLog.Notice;
 import io.windlass.server.it.metrics.WatchedService.Step;
 import java.io.IOException;
@@ -89,11 +90,13 @@ class PagingOracleIT {
     @Test
     void theSameAlertsArePagedAndResolvedAtTheSameTimes() throws IOException {
         pair = new PrometheusPair(directory);
-        launch = Launch.on(directory.resolve(NODE)).asProcess();
+        // On two cores, the optimizing compilers of four new JVMs delay scrapes and rules by many seconds.
+        launch = Launch.on(directory.resolve(NODE)).withVariable("_JAVA_OPTIONS=" + ShortLived.QUICK_COMPILER);
         try (PagerLog opened = new PagerLog(services, MONITORS);
                 Cluster three = new Cluster(directory.resolve(CLUSTER))) {
             log = opened;
             cluster = three;
+            cluster.set("_JAVA_OPTIONS", ShortLived.QUICK_COMPILER);
             node = launch.start();
             try {
                 live();
@@ -159,7 +162,12 @@ class PagingOracleIT {
         }
     }
 
-    /** Kills the pair, the node and the leader of the three. Outages begin while they are away. */
+    /**
+     * Kills the pair, the node and the leader of the three. Outages begin while they are away.
+     *
+     * <p>The leader comes back first, and leads again before the chapter goes on. Its return is another restart of
+     * scrapes and rules, which the pair does not have, so it must not meet the edits of the next chapter.
+     */
     private void restart() throws IOException {
         int leader = cluster.leader(1, METRICS_PARTITION);
 
@@ -168,9 +176,10 @@ class PagingOracleIT {
         cluster.run("kill", "" + leader);
         log.beginChapter(true);
         Await.until(() -> log.elapsed(CLUSTER) > RANGE_SECONDS);
+        cluster.run("restart", "" + leader);
+        Await.until(() -> cluster.leader(leader, METRICS_PARTITION) == leader);
         pair.start();
         node = launch.startReady();
-        cluster.run("restart", "" + leader);
     }
 
     private Client api(String monitor) {
