@@ -4,143 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.base.client.Await;
-import io.windlass.edge.dns.Resolver;
-import io.windlass.edge.node.outbound.AddressPolicy;
-import io.windlass.edge.node.outbound.EgressSettings;
-import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Selectors;
-import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs against an exporter and a name server on the loopback address. */
-class ScrapesTest {
-    private static final int PROBES = 100;
-
-    /** Sends every discovered target to the exporter of the test. */
-    private static final String PROBING = """
-            relabel_configs:
-              - {source_labels: [__address__], target_label: instance}
-              - {regex: '__meta_(.*)', action: labelmap}
-              - {target_label: __address__, replacement: 'EXPORTER'}
-            """;
-
-    private final Vertx vertx = Vertx.vertx();
-    private final List<HttpServerRequest> held = new ArrayList<>();
-    private final BlockingQueue<HttpServerRequest> slow = new LinkedBlockingQueue<>();
-
-    @TempDir
-    private Path directory;
-
-    private SampleStores stores;
-    private Scrapes scrapes;
-    private String exporter;
-    private int closing;
-    private volatile long aheadMillis;
-
-    @BeforeEach
-    void start() throws IOException {
-        stores = new SampleStores(directory.resolve("samples"), 10_000, System::currentTimeMillis);
-        var server = vertx.createHttpServer().requestHandler(this::serve);
-        exporter = "127.0.0.1:" + server.listen(0, "127.0.0.1").await().actualPort();
-        Context context = vertx.getOrCreateContext();
-        AddressPolicy policy = new AddressPolicy(List.of(), false);
-        var names = new SingletonDnsServerAddressStreamProvider(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), NameServer.start(vertx)));
-        Path search = Files.writeString(directory.resolve("resolv.conf"), "nameserver 127.0.0.1\nsearch lan test\n");
-        scrapes = new Scrapes(
-                new Scraper.Surroundings(
-                        vertx,
-                        context,
-                        vertx.createSharedWorkerExecutor("scrapes", 2),
-                        stores,
-                        new MetricMetadata(stores.room().memory()),
-                        () -> System.currentTimeMillis() + aheadMillis),
-                new ScrapeClient(vertx, context, EgressSettings.of(policy), false),
-                new DnsDiscovery(
-                        vertx, policy, new Resolver(names, directory.resolve("hosts"), search, System::nanoTime)),
-                10_000);
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        // As in a node: closing Vert.x interrupts its workers, which closes a file that one of them is writing.
-        stores.close();
-        vertx.close().await();
-    }
-
-    private void serve(HttpServerRequest request) {
-        if (request.path().equals("/metrics")) {
-            request.response().end("a 1\n");
-        } else if (request.path().equals("/many")) {
-            request.response()
-                    .end(IntStream.rangeClosed(0, 10_000)
-                            .mapToObj("a%d 1\n"::formatted)
-                            .collect(Collectors.joining()));
-        } else if (request.path().equals("/slow")) {
-            slow.add(request);
-        } else if (request.path().equals("/closing")) {
-            if (closing++ % 2 == 0) {
-                request.connection().close();
-            } else {
-                request.response().end("a 1\n");
-            }
-        } else if (request.path().equals("/probe")) {
-            // No probe is answered until all of them are under way.
-            held.add(request);
-            request.connection().closeHandler(closed -> held.remove(request));
-            if (held.size() >= PROBES && "10".equals(request.getHeader("X-Prometheus-Scrape-Timeout-Seconds"))) {
-                held.forEach(one -> one.response().end("probe_success 1\n"));
-                held.clear();
-            }
-        }
-    }
-
-    private void follow(int tenant, String job) {
-        scrapes.follow(tenant, Map.of("shop", job.replace("EXPORTER", exporter)));
-    }
-
-    private ScrapePool.Status pool(int tenant) {
-        scrapes.discover();
-        return scrapes.pools(tenant).get(0);
-    }
-
-    private void await(int tenant, Function<Scraper, String> shown, List<String> expected) {
-        Await.untilAsserted(() -> assertEquals(
-                expected, pool(tenant).active().stream().map(shown).sorted().toList()));
-    }
-
-    private static Function<Scraper, String> label(String name) {
-        return scraper -> scraper.target().labels().get(name);
-    }
-
+/** The scrapes of targets: their health, their times, and the end of their series. */
+class ScrapesTest extends LoopbackScrapes {
     @Test
     void allProbesOfOneExporterRunSideBySide() {
         List<String> probes =
@@ -188,64 +68,6 @@ class ScrapesTest {
         await(0, one -> one.state().error(), List.of(error, error));
     }
 
-    @Test
-    void filesComeAndGoAndABrokenOneKeepsItsTargets() throws IOException {
-        Path first = Files.writeString(directory.resolve("a.yml"), "- targets: [a]");
-        Files.writeString(directory.resolve("other.json"), "[{\"targets\":[\"c\"]}]");
-        String job = "file_sd_configs: [{files: ['%s/*.yml'], refresh_interval: 1ms}]\n";
-        follow(0, job.formatted(directory) + PROBING);
-        await(0, label("filepath"), List.of(first.toString()));
-
-        // A file that is written in place is empty for a moment, which is a valid list of no targets.
-        Path broken = Files.writeString(directory.resolve("a.new"), "- targets: [hush");
-        Files.move(broken, first, StandardCopyOption.ATOMIC_MOVE);
-        Files.writeString(directory.resolve("b.yml"), "- targets: [b]");
-        await(0, label("instance"), List.of("a", "b"));
-        String error =
-                Await.until(() -> pool(0).errors(), all -> !all.isEmpty()).get(0);
-        assertTrue(error.startsWith(first + ": ") && !error.contains("hush"), error);
-
-        Files.delete(first);
-        await(0, label("instance"), List.of("b"));
-        follow(2, job.formatted(directory) + PROBING);
-        assertTrue(Await.until(() -> pool(2).errors(), all -> !all.isEmpty())
-                .get(0)
-                .endsWith("only tenant 0 may name files of the host"));
-        assertEquals(List.of(), pool(2).active());
-    }
-
-    @Test
-    void namesGiveTargetsOfEachType() {
-        String names = """
-                dns_sd_configs:
-                  - names: [service]
-                  - {names: [host.test, absent.test], type: A, port: 1}
-                  - {names: [host.test], type: AAAA, port: 2}
-                  - {names: [host.test], type: MX, port: 3}
-                  - {names: [host.test], type: NS, port: 4}
-                """;
-        follow(0, names + PROBING);
-
-        await(0, label("instance"), List.of("127.0.0.1:1", "[::1]:2", "a.test:3", "a.test:4", "a.test:9100"));
-        await(0, label("dns_srv_record_target"), List.of("", "", "", "", "a.test."));
-        Await.until(() -> pool(0).errors().equals(List.of("absent.test: no records")));
-    }
-
-    @Test
-    void anAnswerThatIsTooLongForUdpComesWhole() {
-        follow(0, "dns_sd_configs: [{names: [many.test]}]\n" + PROBING);
-
-        assertEquals(NameServer.MANY, Await.until(() -> pool(0).active().size(), size -> size > 0));
-    }
-
-    @Test
-    void anotherTenantLearnsNoPrivateAddressFromAName() {
-        follow(2, "dns_sd_configs: [{names: [host.test], type: A, port: 1}]\n" + PROBING);
-
-        Await.until(() -> pool(2).errors().equals(List.of("host.test: no records")));
-        assertEquals(Map.of(), scrapes.unscraped(2, Optional.empty()));
-    }
-
     private List<Series> stored(String metric) throws IOException {
         return stores.of(0).select(Selectors.parse(metric), 0, Long.MAX_VALUE / 2, new SampleBudget(1_000));
     }
@@ -286,17 +108,6 @@ class ScrapesTest {
 
         next.response().setStatusCode(503).end();
         Await.until(() -> stored("up").size() == 1);
-    }
-
-    @Test
-    void aBrokenFileLeavesTargetsUnscrapedAndAnEmptyDirectoryDoesNot() throws IOException {
-        follow(0, "file_sd_configs: [{files: ['%s/*.json']}]".formatted(directory));
-        Await.until(() -> !pool(0).errors().isEmpty());
-        assertEquals(Map.of(), scrapes.unscraped(0, Optional.empty()));
-
-        Path broken = Files.writeString(directory.resolve("a.json"), "[{");
-        follow(0, "file_sd_configs: [{files: ['%s']}]".formatted(broken));
-        Await.until(() -> scrapes.unscraped(0, Optional.empty()).containsKey("shop"));
     }
 
     @Test
@@ -377,19 +188,6 @@ class ScrapesTest {
 
         assertEquals(List.of(), stored("up"));
         assertEquals(Map.of("shop", "the node stood still during the scrape"), scrapes.unscraped(0, Optional.empty()));
-    }
-
-    @Test
-    void targetsGoOnUntilTheirNewSourceHasAnswered() throws InterruptedException {
-        follow(0, "targets: [a, b]\n" + PROBING);
-        List<Scraper> before = pool(0).active();
-
-        follow(0, "http_sd_configs: [{url: 'http://EXPORTER/slow'}]\n" + PROBING.replace("__meta_", "__none_"));
-        HttpServerRequest request = slow.take();
-        assertEquals(before, pool(0).active());
-        request.response().end("[{\"targets\":[\"a\"]}]");
-
-        Await.until(() -> pool(0).active().equals(before.subList(0, 1)));
     }
 
     @Test
